@@ -82,6 +82,7 @@ pub mod history_files {
 
 pub mod log {
     pub use crate::log::CLUSTER_METADATA_ID;
+    pub use crate::log::OwnProperties;
     pub use crate::log::checkpoint::escape;
     pub use crate::log::dump::{Dump, DumpError, File as DumpFile, Options as DumpOptions};
     pub use crate::log::epochs::EpochIndex;
@@ -96,6 +97,7 @@ pub mod node {
     pub use crate::node::Input;
     pub use crate::node::config::{Config, MachineKind};
     pub use crate::node::node::Node;
+    pub use crate::node::node::kafka::KafkaWrites;
     pub use crate::node::output::Output;
     pub use crate::node::peer::listener_calls::ListenerRequest;
     pub use crate::node::serve::errors::{
@@ -104,6 +106,9 @@ pub mod node {
     };
     pub use crate::node::settings::ServerConfig;
     pub use crate::node::settings::properties::Properties;
+    pub use crate::node::settings::server::VoterSource;
+    pub use crate::node::start::decision::{Decision, decide};
+    pub use crate::node::start::{Machine, StartSettings};
     pub use crate::node::wire::answers::answer as read_answer;
     pub use crate::node::wire::names::{LeaderAt, Names};
     pub use crate::node::wire::replica_fetch::read_request as read_replica_fetch;

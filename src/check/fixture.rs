@@ -504,24 +504,10 @@ impl Actor {
     /// The result of a correct recovery of the disk.
     pub fn recovered(&self) -> crate::log::Recovered {
         let durable = self.disk().durable_end();
-        crate::log::Recovered {
-            meta: crate::log::MetaProperties {
-                cluster_id: "stage".into(),
-                node_id: self.key.id,
-                directory_id: crate::ids::DirectoryId([1; 16]),
-            },
-            quorum: self.quorum.clone(),
-            start: Offset::ZERO,
-            flushed: durable,
-            end: durable,
-            epochs: crate::log::EpochIndex::default(),
-            producers: crate::log::ProducerTable::new(1_000),
-            tail: vec![],
-            cold: vec![],
-            controls: vec![],
-            recovering: None,
-            cuts: vec![],
-        }
+        let directory_id = crate::ids::DirectoryId([1; 16]);
+        let meta = crate::log::MetaProperties { cluster_id: "stage".into(), node_id: self.key.id, directory_id };
+        let empty = crate::log::Recovered::empty(meta, Default::default());
+        crate::log::Recovered { quorum: self.quorum.clone(), flushed: durable, end: durable, ..empty }
     }
 
     fn view<'a>(&self, voters: &'a VoterSet) -> View<'a> {

@@ -188,7 +188,7 @@ impl Layout {
     }
 
     /// The operations that give a directory its first recovery point. From then on, a missing point shows a loss.
-    pub(crate) fn begin_recovery_point(&mut self) -> Vec<FileOp> {
+    pub fn begin_recovery_point(&mut self) -> Vec<FileOp> {
         self.raise_recovery_point(Offset::ZERO)
     }
 

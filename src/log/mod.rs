@@ -28,6 +28,7 @@ pub(crate) mod recovery;
 mod retention;
 mod segment;
 pub(crate) mod snapshot;
+mod snapshot_writer;
 pub(crate) mod verification;
 
 pub use epochs::{EpochIndex, EpochStart};
@@ -40,13 +41,16 @@ pub use queue::{FileQueue, QueuedOp};
 pub(crate) use background::BackgroundQueue;
 pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError, RecoveryOptions};
+pub use snapshot::Snapshot;
+pub use snapshot_writer::SnapshotWriter;
 
-pub(crate) use identity::{Beginning, LogId, LogIdentity, Writer};
+pub use identity::LogIdentity;
+pub(crate) use identity::{Beginning, LogId, Writer};
 pub(crate) use layout::snapshots::SnapshotOp;
 pub(crate) use recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
 pub(crate) use recovery::aside::{Aside, Kept};
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
-pub(crate) use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
+pub use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
 pub(crate) use segment::FirstBatch;
 
 use std::fmt;

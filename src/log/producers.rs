@@ -383,3 +383,6 @@ const SAVED_BYTES: usize = 35;
 /// The remembered batches of each producer. Clients have no more in flight. (Kafka:
 /// `ProducerStateEntry.NUM_BATCHES_TO_RETAIN`.)
 const REMEMBERED: usize = 5;
+
+/// The default for the number of remembered idempotent producers.
+pub(crate) const PRODUCERS_MAX: usize = 100_000;

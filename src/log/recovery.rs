@@ -45,6 +45,7 @@ use litemap::LiteMap;
 use crate::ids::{Epoch, Offset, uuid_to_text};
 use crate::log::checkpoint::{self, Marker, TextError};
 use crate::log::layout::{Found, Settings};
+use crate::log::producers::PRODUCERS_MAX;
 use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::aside::Aside;
 use crate::log::recovery::epochs::Dispute;
@@ -54,16 +55,18 @@ use crate::log::recovery::scan::Scan;
 use crate::log::recovery::skip::Skip;
 use crate::log::recovery::snapshots::{FoundSnapshots, Missing, Search};
 use crate::log::recovery::voters::{Survey, VoterEvidence};
+use crate::log::snapshot::Snapshot;
 use crate::log::{
     EpochIndex, FileName, FileOp, FileRange, Layout, MetaProperties, ProducerTable, QuorumState, SnapshotFile,
     SnapshotId, SnapshotSettings,
 };
 use crate::plant::Plants;
-use crate::record::{ControlRecord, RecordBatch};
+use crate::record::{ControlRecord, RecordBatch, VoterRecord};
 use crate::time::Timestamp;
 
 /// The state of a node after recovery.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Recovered {
     /// The cluster, the node and the directory id.
     pub meta: MetaProperties,
@@ -90,6 +93,36 @@ pub struct Recovered {
     pub recovering: Option<Epoch>,
     /// The parts of files that are not used, and why.
     pub cuts: Vec<Cut>,
+    pub snapshots: FoundSnapshots,
+}
+
+impl Recovered {
+    /// The state of a formatted directory that has no other file. A voter cannot tell it from a lost disk, so it votes only after
+    /// all other voters have answered it.
+    pub fn empty(meta: MetaProperties, snapshots: SnapshotSettings) -> Recovered {
+        Recovered {
+            meta,
+            quorum: None,
+            start: Offset::ZERO,
+            flushed: Offset::ZERO,
+            end: Offset::ZERO,
+            epochs: EpochIndex::default(),
+            producers: ProducerTable::new(PRODUCERS_MAX),
+            tail: Vec::new(),
+            cold: Vec::new(),
+            controls: Vec::new(),
+            recovering: None,
+            cuts: Vec::new(),
+            snapshots: FoundSnapshots::none(snapshots, Offset::ZERO),
+        }
+    }
+
+    /// Makes these the first voters of a dynamic quorum, as its bootstrap checkpoint does. Only the voters of such a quorum can change.
+    #[must_use]
+    pub fn with_first_voters(mut self, voters: &[VoterRecord]) -> Recovered {
+        self.snapshots.bootstrap = Snapshot::bootstrap(voters).controls;
+        self
+    }
 }
 
 /// A part of a file that recovery does not use: the end of a segment, which it removes, or a small file that it cannot
@@ -164,7 +197,7 @@ pub struct Recovery {
     demanded: Option<FileRange>,
     supplied: Option<Bytes>,
     texts: Texts,
-    /// `None` if snapshots are off.
+    /// `None` in an audit that ignores the snapshots.
     search: Option<Search>,
     missing: Missing,
     scan: Scan,
@@ -209,8 +242,15 @@ struct Texts {
 }
 
 impl Recovery {
-    /// Starts with the files of the directory and their lengths. Snapshots are ignored.
-    pub fn new(listing: &[(FileName, u64)], options: RecoveryOptions) -> Recovery {
+    /// Starts with the files of the directory and their lengths.
+    pub fn new(listing: &[(FileName, u64)], options: RecoveryOptions, settings: SnapshotSettings) -> Recovery {
+        let mut recovery = Recovery::ignoring_snapshots(listing, options);
+        recovery.scan.read_bytes = settings.verify_bytes as u64;
+        Recovery { search: Some(Search::new(&recovery.files, recovery.scan.start(), settings)), ..recovery }
+    }
+
+    /// For the simulator's audits of the newest segments, which no snapshot covers. No node starts from the result.
+    pub(crate) fn ignoring_snapshots(listing: &[(FileName, u64)], options: RecoveryOptions) -> Recovery {
         let files: LiteMap<FileName, u64> = listing.iter().copied().collect();
         Recovery {
             scan: Scan::new(&files, Offset::ZERO, &options),
@@ -229,17 +269,6 @@ impl Recovery {
             recovering: None,
             is_loss_accepted: false,
         }
-    }
-
-    /// As [`Recovery::new`], for a node with snapshots.
-    pub(crate) fn with_snapshots(
-        listing: &[(FileName, u64)],
-        options: RecoveryOptions,
-        settings: SnapshotSettings,
-    ) -> Recovery {
-        let mut recovery = Recovery::new(listing, options);
-        recovery.scan.read_bytes = settings.verify_bytes as u64;
-        Recovery { search: Some(Search::new(&recovery.files, recovery.scan.start(), settings)), ..recovery }
     }
 
     /// The next step for the driver.
@@ -303,17 +332,6 @@ impl Recovery {
         self.search.as_ref().map_or(Plants::NONE, |search| search.found.settings.plants)
     }
 
-    /// The result of [`Recovery::with_snapshots`], after [`Demand::Finished`].
-    pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
-        let mut found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
-        found.beginning = self.scan.beginning;
-        found.committed = self.texts.committed.min(self.scan.end());
-        found.has_older_voters = self.voters.are_older;
-        found.has_recovery_point = self.texts.synced.point().is_some();
-        let (recovered, layout) = self.finish();
-        (recovered, found, layout)
-    }
-
     /// The result, after [`Demand::Finished`].
     pub fn finish(self) -> (Recovered, Layout) {
         let Phase::Repair(repairs) = &self.phase else { panic!("recovery is finished only after it says so") };
@@ -332,6 +350,14 @@ impl Recovery {
         let snapshot = |(&file, &length): (&FileName, &u64)| match file {
             FileName::Snapshot(id) => Some((id, SnapshotFile { bytes: length, written: Timestamp(0) })),
             _ => None,
+        };
+        let searched = self.search.as_ref().map(|search| search.found.clone());
+        let snapshots = FoundSnapshots {
+            beginning: self.scan.beginning,
+            committed: self.texts.committed.min(end),
+            has_older_voters: self.voters.are_older,
+            has_recovery_point: self.texts.synced.point().is_some(),
+            ..searched.unwrap_or_else(|| FoundSnapshots::none(SnapshotSettings::default(), start))
         };
         let found = Found {
             start,
@@ -358,6 +384,7 @@ impl Recovery {
             controls: self.scan.controls,
             recovering: self.recovering,
             cuts: self.cuts,
+            snapshots,
         };
         (recovered, Layout::recover(settings, found))
     }

@@ -58,6 +58,11 @@ impl Snapshot {
         Snapshot { id: SnapshotId::BOOTSTRAP, written: Timestamp(0), controls, state: None }
     }
 
+    /// The bytes of the state machine; `None` in a snapshot of Kafka's controllers.
+    pub fn machine(&self) -> Option<&Bytes> {
+        self.state.as_ref().map(|state| &state.machine)
+    }
+
     /// Parses a whole file, and verifies its checksums, its header and its footer.
     pub fn parse(id: SnapshotId, bytes: &Bytes) -> Result<Snapshot, DecodeError> {
         let (mut controls, mut values) = (Vec::new(), Vec::new());

@@ -45,7 +45,7 @@ use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::step::{self, Effect};
-use crate::raft::{self, Destination, Features, Note, Replica, Ticket, TicketResponse};
+use crate::raft::{self, Destination, Note, Replica, Ticket, TicketResponse};
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::{Instant, Now};
 
@@ -101,11 +101,10 @@ enum Awaited {
 }
 
 impl Node {
-    /// Starts a node from the recovered state of its disk. With `features`, snapshots are on and voters can change.
-    pub fn new(
+    /// Starts a node from the recovered state of its disk.
+    pub(crate) fn new(
         config: Config,
         durable: Recovered,
-        features: Option<Features>,
         layout: Layout,
         mut prng: Prng,
         now: Now,
@@ -118,8 +117,7 @@ impl Node {
         }
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
-        let replica =
-            Replica::recover(config.raft.clone(), durable, features.as_ref(), replica_prng, now, &mut effects);
+        let replica = Replica::recover(config.raft.clone(), durable, replica_prng, now, &mut effects);
         let mut node = Node {
             names: Names::of(&config),
             listeners: Listeners::new(ReplicaKey { id: config.raft.id, directory }),
@@ -145,9 +143,6 @@ impl Node {
             file_ops: Vec::new(),
             lines: Vec::new(),
         };
-        if let Some(newest) = features.and_then(|it| it.found.newest).filter(|newest| newest.state.is_some()) {
-            node.restore(&newest, out);
-        }
         node.carry_out(now, out);
         node.run_replica(now, out);
         node.begin_serving(out);

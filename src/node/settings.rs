@@ -18,7 +18,7 @@ mod misread;
 pub(crate) mod properties;
 mod quorum;
 mod roles;
-mod server;
+pub(crate) mod server;
 mod snapshots;
 
 use std::fmt;

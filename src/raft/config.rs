@@ -3,8 +3,10 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Listener, ReplicaId};
+use crate::log::producers::PRODUCERS_MAX;
 use crate::plant::Plants;
 use crate::raft::VoterSet;
+use crate::raft::membership::state::VoterSettings;
 
 /// The configuration of a replica. The defaults are those of today's Kafka (`QuorumConfig`).
 #[derive(Clone, Debug)]
@@ -55,6 +57,8 @@ pub struct Config {
     pub batch_bytes_max: usize,
     /// The recovery point is written after this many flushed bytes, 1 MiB, and also after a delay and at shutdown.
     pub recovery_point_bytes: usize,
+    /// The part that this replica takes in changes of voters.
+    pub membership: VoterSettings,
     /// Planted bugs.
     pub plants: Plants,
 }
@@ -84,10 +88,8 @@ impl Config {
             producers_max: PRODUCERS_MAX,
             batch_bytes_max: 8 << 20,
             recovery_point_bytes: 1 << 20,
+            membership: VoterSettings::default(),
             plants: Plants::NONE,
         }
     }
 }
-
-/// The default for the number of remembered idempotent producers.
-pub const PRODUCERS_MAX: usize = 100_000;

@@ -106,11 +106,6 @@ impl Context {
         self.config.plants
     }
 
-    /// Whether the driver knows all effects. The released entry points know no snapshots, voter changes or background writes.
-    pub fn has_features(&self) -> bool {
-        self.membership.settings.is_some()
-    }
-
     /// The time for timers and deadlines.
     pub fn instant(&self) -> Instant {
         self.now.monotonic
@@ -138,15 +133,14 @@ impl Context {
     /// Whether this replica is a voter, or was one before a change that it does not know to be committed (R21).
     pub fn is_electable(&self) -> bool {
         self.is_voter()
-            || self.membership.settings.is_some()
-                && !self.plants().contains(Plant::RemovedVoterNeverCampaigns)
+            || !self.plants().contains(Plant::RemovedVoterNeverCampaigns)
                 && self.voters.is_electable(self.key, self.committed)
     }
 
     /// Whether a leader may count this replica as a voter, now or later, whatever its own log says.
     pub fn may_become_voter(&self) -> bool {
         let is_dynamic = self.voters.kraft_version() > 0 || self.voters().is_empty();
-        self.is_voter() || is_dynamic && self.membership.settings.is_some_and(|settings| settings.can_vote)
+        self.is_voter() || is_dynamic && self.config.membership.can_vote
     }
 
     /// Whether this replica may ask for votes and win. It must be electable, remember its votes, and not be shutting
@@ -155,7 +149,7 @@ impl Context {
     /// With the older voters of a cut log, it would count a wrong majority.
     pub fn may_campaign(&self) -> bool {
         let is_busy = self.shutdown.is_requested() || self.snapshots.is_installing();
-        let has_older_voters = self.membership.settings.is_some_and(|settings| settings.has_older_voters);
+        let has_older_voters = self.config.membership.has_older_voters;
         !self.vote_recovery.withholds_vote() && !is_busy && !has_older_voters && self.is_electable()
     }
 
@@ -345,7 +339,7 @@ impl Context {
         // Only leaders of this epoch and of later ones must have these records. A replica that loses its quorum-state starts in the
         // epoch of its last record, so that record must be of this epoch.
         let last_epoch = to.0.checked_sub(1).and_then(|last| self.log.epochs().epoch_at(Offset(last)));
-        if self.has_features() && last_epoch == Some(self.election.epoch) {
+        if last_epoch == Some(self.election.epoch) {
             self.recovery_point.committed = self.recovery_point.committed.max(to);
         }
         self.routes.on_commit();

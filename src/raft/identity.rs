@@ -34,7 +34,7 @@ use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 /// The batch with which a leader begins its epoch.
 pub(super) fn first_of_epoch(ctx: &mut Context, records: &[ControlRecord]) -> RecordBatch {
     let (base, epoch, time) = (ctx.log.end(), ctx.election.epoch, ctx.now.wall);
-    match base == Offset::ZERO && ctx.has_features() {
+    match base == Offset::ZERO {
         true => BatchBuilder::first_of_log(epoch, time, records, ctx.prng.word()),
         false => BatchBuilder::control(base, epoch, time, records),
     }
@@ -44,7 +44,7 @@ pub(super) fn first_of_epoch(ctx: &mut Context, records: &[ControlRecord]) -> Re
 pub(super) fn on_append(ctx: &mut Context, batch: &RecordBatch) {
     let state = &mut ctx.identity;
     let is_settled = state.beginning.writer.is_some() && batch.base_offset() > Offset::ZERO;
-    if is_settled || ctx.membership.settings.is_none() {
+    if is_settled {
         return;
     }
     state.beginning.add(batch);
@@ -52,7 +52,7 @@ pub(super) fn on_append(ctx: &mut Context, batch: &RecordBatch) {
         state.log = Some(LogIdentity::Tentative(id));
     }
     // A voter among Kafka's controllers may lead, and must then add nothing that Kafka cannot read.
-    let can_vote = ctx.membership.settings.is_some_and(|settings| settings.can_vote);
+    let can_vote = ctx.config.membership.can_vote;
     ctx.snapshots.is_kafkas |= can_vote && state.beginning.writer == Some(Writer::KafkaController);
     if !batch.is_control() {
         on_commit(ctx);

@@ -14,7 +14,7 @@
 pub(super) mod state;
 
 use crate::ids::{DirectoryId, Endpoint};
-use crate::log::{DiskSeq, FoundSnapshots, OwnProperties, Recovered};
+use crate::log::{DiskSeq, OwnProperties, Recovered};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
@@ -24,12 +24,8 @@ use crate::raft::step::Effect;
 use crate::raft::{Config, KRAFT_VERSIONS, Request, VoterHistory, VoterNote};
 
 /// The voters of a recovered directory: those of the log, the snapshot, the bootstrap checkpoint or the configuration (R18).
-pub(crate) fn voters_found<'a>(
-    config: &Config,
-    recovered: &Recovered,
-    found: impl Into<Option<&'a FoundSnapshots>>,
-) -> VoterHistory {
-    let bootstrap = found.into().map_or(&[][..], |found| &found.bootstrap);
+pub(crate) fn voters_found(config: &Config, recovered: &Recovered) -> VoterHistory {
+    let bootstrap = &recovered.snapshots.bootstrap;
     let mut voters = VoterHistory::begin(config.voters.clone(), bootstrap, config.listeners.first());
     recovered.controls.iter().for_each(|(offset, control)| voters.learn(*offset, control));
     voters
@@ -37,9 +33,6 @@ pub(crate) fn voters_found<'a>(
 
 /// Follows the voters at the end of a step, and notes a change of their keys or their version.
 pub(super) fn follow_voters(role: &Role, ctx: &mut Context) {
-    if ctx.membership.settings.is_none() {
-        return;
-    }
     if !ctx.membership.former.is_empty() {
         follow_replacement(role, ctx);
     }
@@ -61,7 +54,7 @@ pub(super) fn follow_voters(role: &Role, ctx: &mut Context) {
 /// A log with a record of the present leader has that leader's voters.
 pub(super) fn on_fetched(ctx: &mut Context) {
     if ctx.log.last_epoch() == ctx.election.epoch {
-        ctx.membership.settings.iter_mut().for_each(|settings| settings.has_older_voters = false);
+        ctx.config.membership.has_older_voters = false;
     }
 }
 
@@ -88,14 +81,14 @@ impl Context {
 
     /// The address of this replica in that record, if it advertises another one.
     pub fn other_recorded_address(&self) -> Option<&Endpoint> {
-        let is_recorded = self.membership.settings.is_some() && self.voters.kraft_version() > 0 && self.is_voter();
+        let is_recorded = self.voters.kraft_version() > 0 && self.is_voter();
         let advertised = &self.config.listeners.first()?.endpoint;
         self.voters().endpoint(self.key.id).filter(|recorded| is_recorded && *recorded != advertised)
     }
 
     /// Whether the node's listener names no host, so that the advertised one is a guess.
     pub fn guesses_host(&self) -> bool {
-        self.membership.settings.is_some_and(|settings| settings.is_host_guessed)
+        self.config.membership.is_host_guessed
     }
 }
 
@@ -115,7 +108,7 @@ fn follow_replacement(role: &Role, ctx: &mut Context) {
 /// The next change that makes this observer a voter, if it joins by itself: first a voter with its id goes. (Kafka:
 /// `KafkaRaftClient.pollFollowerAsObserver`.)
 pub(super) fn wanted_change(role: &Role, ctx: &Context) -> Option<VoterChange> {
-    let joins = ctx.membership.is_replacing || ctx.membership.settings?.auto_join;
+    let joins = ctx.membership.is_replacing || ctx.config.membership.auto_join;
     if !joins || !ctx.may_become_voter() || ctx.voters.kraft_version() == 0 || ctx.is_voter() {
         return None;
     }
@@ -132,7 +125,7 @@ pub(super) fn wanted_change(role: &Role, ctx: &Context) -> Option<VoterChange> {
 /// R24: gives up a key that may have forgotten its votes and acknowledgements. No frame leaves before the new one is durable.
 /// Returns false if the key is pinned, and the replica may not go on with it.
 pub(super) fn take_new_key(ctx: &mut Context) -> bool {
-    let Some(settings) = ctx.membership.settings else { return true };
+    let settings = ctx.config.membership;
     if settings.is_key_pinned && ctx.config.voters.is_empty() {
         ctx.note_voters(VoterNote::NeedsNewKey);
         return false;
@@ -171,7 +164,7 @@ pub(super) fn write_meta(ctx: &mut Context) -> DiskSeq {
 /// may not campaign tells its epoch with a pre-vote, if that lasts for a fetch timeout. Returns whether it has.
 pub(super) fn on_peer_behind(ctx: &mut Context, peer: Peer) -> bool {
     let now = ctx.instant();
-    if ctx.membership.settings.is_none() || ctx.may_campaign() || ctx.snapshots.download().is_some() {
+    if ctx.may_campaign() || ctx.snapshots.download().is_some() {
         return false;
     }
     let is_due = now.since(*ctx.membership.ahead_since.get_or_insert(now)) >= ctx.fetch_timeout();

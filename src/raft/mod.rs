@@ -182,10 +182,6 @@
 //!
 //! # What is missing
 //!
-//! A replica from [`Replica::recover`] has no snapshots, changes no voters and keeps its key, because [`Input`] and [`Effect`]
-//! cannot express these. It answers a fetch below the start of its log with OFFSET_OUT_OF_RANGE, and drops an offered snapshot
-//! with a pause. It writes its recovery point only after enough bytes and at shutdown, and between its appends.
-//!
 //! The replica does not know about segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
 
 mod apply;
@@ -226,9 +222,9 @@ pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
 
 pub(crate) use conflict::Conflict;
-pub(crate) use membership::state::{Features, VoterSettings};
+pub(crate) use membership::state::VoterSettings;
 pub(crate) use membership::voters_found;
-pub(crate) use note::{SnapshotNote, VoterNote};
+pub use note::{SnapshotNote, VoterNote};
 pub(crate) use voters::KRAFT_VERSIONS;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};

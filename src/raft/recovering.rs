@@ -223,11 +223,12 @@ pub(super) fn vote_right(ctx: &Context) -> VoteRight {
 /// The question of a replica without a quorum-state; `None` if it takes a new key at once.
 fn needed_inquiry(ctx: &Context) -> Option<Inquiry> {
     let is_initial = ctx.voters.kraft_version() > 0 && ctx.voters.last_offset().is_none();
-    let (kind, voters) = match ctx.membership.settings {
-        None => (InquiryKind::Static, ctx.voters()),
-        Some(_) if is_initial && ctx.is_voter() => (InquiryKind::Initial, ctx.voters()),
-        Some(_) if ctx.config.voters.contains(ctx.key) => (InquiryKind::Static, &ctx.config.voters),
-        Some(_) => return None,
+    let (kind, voters) = if is_initial && ctx.is_voter() {
+        (InquiryKind::Initial, ctx.voters())
+    } else if ctx.config.voters.contains(ctx.key) {
+        (InquiryKind::Static, &ctx.config.voters)
+    } else {
+        return None;
     };
     Some(Inquiry { kind, voters: voters.clone(), heard: Vec::new() })
 }
@@ -255,7 +256,7 @@ fn has_forgotten_votes(ctx: &Context, recovered: &Recovered) -> bool {
     let has_log = recovered.end > recovered.start;
     let votes_at_once = ctx.plants().contains(Plant::EmptiedVotesAtOnce)
         || (has_log && ctx.plants().contains(Plant::LogVouchesForVotes));
-    let may_have_voted = ctx.membership.settings.map_or(ctx.is_voter(), |settings| settings.can_vote);
+    let may_have_voted = ctx.config.membership.can_vote;
     recovered.quorum.is_none() && may_have_voted && !ctx.is_only_voter() && !votes_at_once
 }
 

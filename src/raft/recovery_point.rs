@@ -92,14 +92,6 @@ pub(super) fn poll(ctx: &mut Context) {
     }
 }
 
-/// The counterpart of [`poll`] for a driver without background writes, after each flush.
-pub(super) fn write_after_bytes(ctx: &mut Context) {
-    if may_rise(ctx) && ctx.recovery_point.bytes_above >= ctx.config.recovery_point_bytes {
-        ctx.recovery_point.bytes_above = ctx.log.unflushed_bytes();
-        write(ctx, ctx.log.flushed());
-    }
-}
-
 /// When [`poll`] must be called, unless a disk operation completes first.
 pub(super) fn deadline(ctx: &Context) -> Option<Instant> {
     ctx.recovery_point.due.filter(|_| ctx.recovery_point.changed_by <= ctx.disk_done)

@@ -208,9 +208,6 @@ impl Replica {
     /// Handles a request to change the voters.
     pub(super) fn on_change(&mut self, ticket: Ticket, change: VoterChange) {
         let outcome = match &mut self.role {
-            _ if self.ctx.membership.settings.is_none() => {
-                ChangeError::UnsupportedVersion.because("this node was started without changes of voters")
-            }
             Role::Leader(leader) => return leader.on_change(&mut self.ctx, ticket, change),
             _ => ChangeError::NotLeader.because(format!("node {} is not the leader", self.ctx.key.id)),
         };
@@ -314,11 +311,10 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
 fn may_support(ctx: &Context, request: &VoteRequest, candidate: ReplicaKey) -> bool {
     let is_dynamic = request.voter.is_some_and(|voter| voter.directory.is_some());
     let has_both = |voters: &VoterSet| voters.contains(candidate) && voters.contains(ctx.key);
-    match ctx.membership.settings {
-        None => ctx.voters.kraft_version() > 0 || ctx.voters().contains(candidate),
-        Some(_) if ctx.plants().contains(Plant::VotesOnlyForKnownVoters) => has_both(ctx.voters()),
-        Some(settings) => settings.can_vote && (is_dynamic || has_both(&ctx.config.voters)),
+    if ctx.plants().contains(Plant::VotesOnlyForKnownVoters) {
+        return has_both(ctx.voters());
     }
+    ctx.config.membership.can_vote && (is_dynamic || has_both(&ctx.config.voters))
 }
 
 /// Whether the candidate's log is not behind this replica's: its last epoch decides, and then its length.

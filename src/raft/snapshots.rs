@@ -31,7 +31,7 @@ pub(super) fn on_disk_done(role: &mut Role, ctx: &mut Context) {
 
 /// Takes the next steps whose disk operations are complete, or whose time has come.
 pub(super) fn poll(ctx: &mut Context) {
-    if ctx.snapshots.settings.is_some() && !ctx.snapshots.is_installing() {
+    if !ctx.snapshots.is_installing() {
         saving::poll(ctx);
         verification::poll(ctx);
     }

@@ -47,7 +47,7 @@ pub(super) fn poll(ctx: &mut Context) {
 }
 
 fn next_pause(ctx: &Context) -> Duration {
-    let (state, settings) = (&ctx.verification, ctx.snapshots.settings());
+    let (state, settings) = (&ctx.verification, ctx.snapshots.settings);
     let is_urgent = state.suspect.is_some() || matches!(state.task, Some(Task::Suspect));
     match () {
         () if is_urgent => Duration::ZERO,
@@ -78,7 +78,7 @@ fn read_next(ctx: &mut Context) {
     match &state.task {
         Some(Task::Segment | Task::Suspect) => read_segment(ctx, Piece::Next),
         Some(Task::Snapshot { id, bytes }) => {
-            let bytes_max = ctx.snapshots.settings().verify_bytes;
+            let bytes_max = ctx.snapshots.settings.verify_bytes;
             let piece = Stored::Snapshot { id: *id, position: bytes.len() as u64, bytes_max };
             ctx.verification.load = Some(ctx.load_stored(piece));
         }
@@ -169,7 +169,7 @@ pub(super) fn on_loaded(ctx: &mut Context, piece: Result<Bytes, Gone>) {
 pub(super) fn on_unreadable(ctx: &mut Context, from: Offset) {
     let state = &mut ctx.verification;
     let is_known = state.damaged.range(..=from).next_back().is_some_and(|(_, end)| from < *end);
-    if ctx.snapshots.settings.is_some() && !is_known && !matches!(state.task, Some(Task::Suspect)) {
+    if !is_known && !matches!(state.task, Some(Task::Suspect)) {
         (state.suspect, state.due) = (Some(from), None);
     }
 }
@@ -215,7 +215,7 @@ pub(super) fn take_damaged_snapshot(ctx: &mut Context) -> bool {
 fn clean_below(ctx: &mut Context, start: Offset) {
     let oldest = ctx.snapshots.named.iter().map(|named| named.id).find(|id| id.end >= start);
     let has_later_segment = start < ctx.log.flushed();
-    if let Some(oldest) = oldest.filter(|_| ctx.snapshots.settings().cleanup == Cleanup::Delete && has_later_segment) {
+    if let Some(oldest) = oldest.filter(|_| ctx.snapshots.settings.cleanup == Cleanup::Delete && has_later_segment) {
         saving::on_clean(ctx, Some(Cleaning { start, oldest }));
     }
 }

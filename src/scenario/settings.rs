@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::raft::config::PRODUCERS_MAX;
+use crate::log::producers::PRODUCERS_MAX;
 use crate::scenario::drawn::Settings;
 use crate::scenario::text::show_duration;
 

@@ -8,6 +8,7 @@ use goldenscript::{ArgumentConsumer, Command};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use kraftbed::internal::log::{Admission, EpochIndex, Log, Position, ProducerTable, Slice};
 use kraftbed::internal::record::{HEADER_BYTES, ProducerStamp};
+use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{DiskSeq, EpochStart, MetaProperties, Recovered, SequenceError};
 use kraftbed::plant::{Plant, Plants};
 use kraftbed::prng::Prng;
@@ -194,20 +195,11 @@ fn batch(base: Offset, epoch: Epoch, count: u64, producer: Option<ProducerStamp>
 /// What recovery finds in a directory whose log starts at `start` and is empty.
 fn recovered(start: Offset) -> Recovered {
     let directory_id = DirectoryId([1; 16]);
-    Recovered {
-        meta: MetaProperties { cluster_id: "cluster".into(), node_id: ReplicaId(1), directory_id },
-        quorum: None,
-        start,
-        flushed: start,
-        end: start,
-        epochs: EpochIndex::default(),
-        producers: ProducerTable::new(1_000),
-        tail: Vec::new(),
-        cold: Vec::new(),
-        controls: Vec::new(),
-        recovering: None,
-        cuts: Vec::new(),
-    }
+    let meta = MetaProperties { cluster_id: "cluster".into(), node_id: ReplicaId(1), directory_id };
+    let mut recovered = Recovered::empty(meta, SnapshotSettings::default());
+    (recovered.start, recovered.flushed, recovered.end) = (start, start, start);
+    recovered.producers = ProducerTable::new(1_000);
+    recovered
 }
 
 /// A log as a plain list of one epoch for each offset: `epochs[n]` is the epoch of record `n`.

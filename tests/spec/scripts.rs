@@ -9,7 +9,10 @@ pub fn run_scripts<Runner: goldenscript::Runner>(folder: &str, runner: impl Fn()
     let mut scripts: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry").path()).collect();
     scripts.sort();
     assert!(!scripts.is_empty(), "{} is empty", folder.display());
-    for script in scripts {
-        goldenscript::run(&mut runner(), &script).unwrap_or_else(|error| panic!("{}: {error}", script.display()));
-    }
+    let error_of = |script: &PathBuf| {
+        let error = goldenscript::run(&mut runner(), script).err()?;
+        Some(format!("{}: {error}", script.display()))
+    };
+    let errors = Vec::from_iter(scripts.iter().filter_map(error_of));
+    assert!(errors.is_empty(), "{}", errors.join("\n"));
 }

@@ -19,7 +19,7 @@ pub enum Advice {
 
 /// Why recovery changes nothing, and the ways to go on, the least harmful first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Refused {
+pub struct Refused {
     pub error: RecoveryError,
     pub advice: Vec<Advice>,
 }

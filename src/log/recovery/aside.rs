@@ -8,7 +8,7 @@ use crate::plant::Plant;
 
 /// A file that the repairs remove or cut.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Aside {
+pub struct Aside {
     pub file: FileName,
     pub kept: Kept,
     pub reason: String,
@@ -16,7 +16,7 @@ pub(crate) struct Aside {
 
 /// The part of a file that is set aside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kept {
+pub enum Kept {
     /// The whole file. The node must not go on if that fails.
     Whole,
     /// The unfinished write from this byte on, which any crash may leave. A node with a full disk goes on without the copy.

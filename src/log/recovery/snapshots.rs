@@ -78,11 +78,10 @@ pub(super) struct Search {
 /// The reason why synced data is missing although the log reaches the recovery point.
 pub(super) type Missing = Option<(FileName, String)>;
 
-impl Search {
-    /// Considers the snapshots that reach the start of the log. The bootstrap checkpoint stands for no records.
-    pub fn new(files: &LiteMap<FileName, u64>, start: Offset, settings: SnapshotSettings) -> Search {
-        let unread = snapshots_in(files).filter(|(id, _)| id.end >= start).collect();
-        let found = FoundSnapshots {
+impl FoundSnapshots {
+    /// The result for a log that begins at `start`, and has no snapshot.
+    pub(super) fn none(settings: SnapshotSettings, start: Offset) -> FoundSnapshots {
+        FoundSnapshots {
             settings,
             newest: None,
             files: BTreeMap::new(),
@@ -94,7 +93,15 @@ impl Search {
             has_recovery_point: false,
             committed: Offset::ZERO,
             has_older_voters: false,
-        };
+        }
+    }
+}
+
+impl Search {
+    /// Considers the snapshots that reach the start of the log. The bootstrap checkpoint stands for no records.
+    pub fn new(files: &LiteMap<FileName, u64>, start: Offset, settings: SnapshotSettings) -> Search {
+        let unread = snapshots_in(files).filter(|(id, _)| id.end >= start).collect();
+        let found = FoundSnapshots::none(settings, start);
         Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
     }
 
@@ -241,7 +248,9 @@ impl Recovery {
             self.phase = Phase::Snapshots;
             return true;
         }
-        let has_had_records = end > Offset::ZERO || synced.may_include(Offset::ZERO);
+        // An earlier start has given up its own snapshots with the lost records, but has left those of Kafka.
+        let awaits_records = search.found.is_kafkas && self.texts.marker.is_some();
+        let has_had_records = end > Offset::ZERO || synced.may_include(Offset::ZERO) || awaits_records;
         // Kafka replaces such a log. If all its voters have one, no leader could refill it.
         let is_left_by_kafka = search.found.is_kafkas && synced == Synced::Unrecorded;
         let may_refill = fetches_again || (is_kept && has_had_records && !is_only_voter && !is_left_by_kafka);

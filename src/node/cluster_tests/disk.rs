@@ -103,7 +103,7 @@ impl Directory {
         let decided = start::decide(settings.clone(), &self.disk.listing(), self, prng, wall);
         let decision = decided.inspect_err(|refusal| *lines += &format!("does not start: {refusal}\n"))?;
         let (repairs, recovered, found) =
-            (&decision.repairs, &decision.ready.recovered, &decision.ready.features.found);
+            (&decision.repairs, &decision.ready.recovered, &decision.ready.recovered.snapshots);
         repairs.cleaning.iter().chain(&repairs.operations).for_each(|op| drop(self.carry_out(op.clone())));
         for Aside { file, kept, reason } in
             repairs.aside.iter().filter(|aside| !matches!(aside.kept, Kept::Tail { .. }))
@@ -197,7 +197,7 @@ impl Directory {
         for operations in self.history.len()..=repaired.history.len() {
             let (mut left, mut lines) = (repaired.copy_after(operations), String::new());
             let found =
-                left.start(settings, Timestamp(0), &mut lines).expect("a kill loses nothing").ready.features.found;
+                left.start(settings, Timestamp(0), &mut lines).expect("a kill loses nothing").ready.recovered.snapshots;
             for (&file, &number) in left.disk.names.iter() {
                 if let FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) = file
                     && base < found.skipped_end

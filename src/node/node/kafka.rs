@@ -12,7 +12,7 @@ use crate::time::Now;
 
 /// How a node treats a Produce for a log that Kafka uses too.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum KafkaWrites {
+pub enum KafkaWrites {
     #[default]
     Refuse,
     /// The operator has turned the protection off.

@@ -20,7 +20,7 @@ pub(crate) struct Membership {
 
 /// The voters of a node whose log directory names none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum VoterSource {
+pub enum VoterSource {
     /// The properties have a static list.
     List,
     /// The properties name no voter and no bootstrap server, so this node is the only voter.

@@ -17,7 +17,7 @@ pub(super) fn recover_cleaned(
 ) -> Result<(Repairs, Repaired), Refusal> {
     let (repairs, repaired) = recover(settings, files, machine, wall)?;
     let may_clean = settings.snapshots.cleanup == Cleanup::Delete
-        && !repaired.found.is_kafkas
+        && !repaired.recovered.snapshots.is_kafkas
         && is_intact(&repairs, &repaired)
         && !settings.snapshots.plants.contains(Plant::StartSkipsCleaning);
     let planned = may_clean.then(|| repaired.layout.cleaning_at_start(&settings.snapshots, wall)).flatten();

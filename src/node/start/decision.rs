@@ -12,29 +12,28 @@ use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, 
 use crate::node::{Config, Node};
 use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::raft::{Features, VoterSettings};
+use crate::raft::VoterSettings;
 use crate::time::{Now, Timestamp};
 
 /// How a node starts.
 #[derive(Debug)]
-pub(crate) struct Decision {
+pub struct Decision {
     pub repairs: Repairs,
     pub ready: Ready,
 }
 
 /// All that a node needs once its directory is repaired.
 #[derive(Debug)]
-pub(crate) struct Ready {
+pub struct Ready {
     pub config: Config,
     pub recovered: Recovered,
-    pub features: Features,
     layout: Layout,
     kafka_writes: KafkaWrites,
     prng: Prng,
 }
 
 /// Reads a formatted directory with these files, and decides whether and how its node starts.
-pub(crate) fn decide(
+pub fn decide(
     mut settings: StartSettings,
     files: &[(FileName, u64)],
     machine: &mut impl Machine,
@@ -46,17 +45,16 @@ pub(crate) fn decide(
     }
     settings.voters.names_no_quorum = settings.source == VoterSource::Alone;
     voters::keep_only_voter(&mut settings, files, machine);
-    let (mut repairs, Repaired { recovered, mut found, mut layout }) =
-        recover_cleaned(&settings, files, machine, wall)?;
-    voters::check(&mut settings, &recovered, &found, &mut repairs.lines)?;
+    let (mut repairs, Repaired { mut recovered, mut layout }) = recover_cleaned(&settings, files, machine, wall)?;
+    voters::check(&mut settings, &recovered, &mut repairs.lines)?;
     let StartSettings { mut config, voters, kafka_writes, .. } = settings;
     // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.
     if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.plants.contains(Plant::RecoveringIsForgotten)) {
         repairs.operations.extend(layout.record_loss(epoch));
-    } else if !found.has_recovery_point {
+    } else if !recovered.snapshots.has_recovery_point {
         repairs.operations.extend(layout.begin_recovery_point());
     }
-    repairs.operations.extend(identity::store(&recovered, &mut found, machine));
+    repairs.operations.extend(identity::store(&mut recovered, machine));
     if settings.is_staggered {
         // The draw uses a copy, so that the node's other random numbers do not depend on this setting.
         config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng.clone());
@@ -67,23 +65,22 @@ pub(crate) fn decide(
     if machine.has_file(ALLOWED_FILE) {
         config.raft.election_timeout = config.raft.election_timeout.saturating_mul(ALLOWED_TIMEOUT_FACTOR);
     }
-    let is_host_guessed =
-        voters.is_host_guessed && !voters::is_recorded_host_gone(&config.raft, &recovered, &found, machine);
-    let voters = VoterSettings {
+    let is_host_guessed = voters.is_host_guessed && !voters::is_recorded_host_gone(&config.raft, &recovered, machine);
+    config.raft.membership = VoterSettings {
         is_key_pinned: voters.is_key_pinned || settings.directory_id.is_some(),
         is_host_guessed,
         has_older_voters: machine.has_file(OLDER_VOTERS_FILE),
         ..voters
     };
-    let ready = Ready { config, recovered, features: Features { found, voters }, layout, kafka_writes, prng };
+    let ready = Ready { config, recovered, layout, kafka_writes, prng };
     Ok(Decision { repairs, ready })
 }
 
 impl Ready {
     /// Starts the node. Its timers count from `now`, so the time of the reads and repairs must be over.
     pub fn into_node(self, now: Now, out: &mut Vec<Output>) -> Node {
-        let Ready { config, recovered, features, layout, kafka_writes, prng } = self;
-        let mut node = Node::new(config, recovered, Some(features), layout, prng, now, out);
+        let Ready { config, recovered, layout, kafka_writes, prng } = self;
+        let mut node = Node::new(config, recovered, layout, prng, now, out);
         node.protect_kafka(kafka_writes, out);
         node
     }

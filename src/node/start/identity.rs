@@ -1,12 +1,13 @@
 //! Stores the id of a log that has none in `meta.properties`: one of an earlier release, of Kafka, or with a damaged line (R28).
 
 use crate::ids::Offset;
-use crate::log::{FileName, FileOp, FileRange, FoundSnapshots, Layout, LogId, Recovered};
+use crate::log::{FileName, FileOp, FileRange, Layout, LogId, Recovered};
 use crate::node::start::Machine;
 use crate::record::RecordBatch;
 
-/// Completes the id in `found`, and returns the operations that store it.
-pub(super) fn store(recovered: &Recovered, found: &mut FoundSnapshots, machine: &mut impl Machine) -> Vec<FileOp> {
+/// Completes the id, and returns the operations that store it.
+pub(super) fn store(recovered: &mut Recovered, machine: &mut impl Machine) -> Vec<FileOp> {
+    let found = &mut recovered.snapshots;
     let stored = found.own.log_id;
     let was_skipped = recovered.start == Offset::ZERO && found.skipped_end > Offset::ZERO;
     let first = found.beginning.id.or_else(|| (stored.is_none() && was_skipped).then(|| read_id(machine)).flatten());

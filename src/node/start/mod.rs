@@ -19,11 +19,11 @@
 //! | `refusal` | the reasons why a node does not start |
 
 mod cleaning;
-mod decision;
+pub(crate) mod decision;
 mod format;
 mod identity;
-mod recover;
-mod refusal;
+pub(crate) mod recover;
+pub(crate) mod refusal;
 mod voters;
 
 use bytes::Bytes;
@@ -42,7 +42,7 @@ pub(crate) use refusal::Refusal;
 pub(crate) use voters::keep_only_voter;
 
 /// The questions that a start asks of its machine.
-pub(crate) trait Machine {
+pub trait Machine {
     /// Reads a range of a file. A missing file has no bytes. The error is the operating system's, in words.
     fn read(&mut self, range: FileRange) -> Result<Bytes, String>;
 
@@ -55,7 +55,7 @@ pub(crate) trait Machine {
 
 /// The settings with which a node starts.
 #[derive(Clone, Debug)]
-pub(crate) struct StartSettings {
+pub struct StartSettings {
     pub config: Config,
     pub snapshots: SnapshotSettings,
     pub voters: VoterSettings,
@@ -78,7 +78,7 @@ pub(crate) struct StartSettings {
 
 /// A line for the operator's log.
 #[derive(Clone, Debug)]
-pub(crate) struct Line {
+pub struct Line {
     pub severity: Severity,
     /// Kafka's name for the part that logs such a line.
     pub source: &'static str,
@@ -86,7 +86,7 @@ pub(crate) struct Line {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Severity {
+pub enum Severity {
     Info,
     Warn,
     Error,

@@ -15,7 +15,7 @@ use crate::time::Timestamp;
 
 /// The changes that a directory needs before its node starts.
 #[derive(Debug, Default)]
-pub(crate) struct Repairs {
+pub struct Repairs {
     /// The removals that the retention demands. The driver carries them out first, because the other changes need room.
     pub cleaning: Vec<FileOp>,
     /// The files that the driver must set aside before the first operation.
@@ -31,7 +31,6 @@ pub(crate) struct Repairs {
 #[derive(Debug)]
 pub(crate) struct Repaired {
     pub recovered: Recovered,
-    pub found: FoundSnapshots,
     pub layout: Layout,
 }
 
@@ -44,7 +43,7 @@ pub(crate) fn recover(
     wall: Timestamp,
 ) -> Result<(Repairs, Repaired), Refusal> {
     let (mut repairs, mut repaired) = run(begin(settings, files), machine)?;
-    if has_other_machine(settings, &repaired.found) && repaired.recovered.start == Offset::ZERO {
+    if has_other_machine(settings, &repaired.recovered.snapshots) && repaired.recovered.start == Offset::ZERO {
         let is_snapshot = |file: &FileName| matches!(file, FileName::Snapshot(id) if id.end > Offset::ZERO);
         let (snapshots, others): (Vec<_>, Vec<_>) = files.iter().copied().partition(|(file, _)| is_snapshot(file));
         (repairs, repaired) = run(begin(settings, &others), machine)?;
@@ -54,7 +53,8 @@ pub(crate) fn recover(
             repairs.operations.splice(..0, [FileOp::Remove { file }, FileOp::SyncDirectory(Directory::Partition)]);
         }
     }
-    let Repaired { recovered, found, .. } = &mut repaired;
+    let recovered = &mut repaired.recovered;
+    let found = &mut recovered.snapshots;
     // Kafka would load a snapshot of this node in place of the records, and lose its metadata.
     found.is_kafkas |= found.newest.is_none() && has_kafkas_metadata(settings, found, machine);
     report(settings, recovered, &mut repairs.lines);
@@ -73,8 +73,8 @@ pub(crate) fn recorded_voters(
 ) -> Option<VoterSet> {
     let mut recovery = begin(settings, files);
     recovery.assume_other_voters();
-    let (_, Repaired { recovered, found, .. }) = run(recovery, machine).ok()?;
-    let history = voters_found(&settings.config.raft, &recovered, &found);
+    let (_, Repaired { recovered, .. }) = run(recovery, machine).ok()?;
+    let history = voters_found(&settings.config.raft, &recovered);
     (history.kraft_version() > 0).then(|| history.last().clone())
 }
 
@@ -93,7 +93,7 @@ impl StartSettings {
 }
 
 fn begin(settings: &StartSettings, files: &[(FileName, u64)]) -> Recovery {
-    let mut recovery = Recovery::with_snapshots(files, settings.recovery_options(), settings.snapshots);
+    let mut recovery = Recovery::new(files, settings.recovery_options(), settings.snapshots);
     if settings.is_loss_accepted {
         recovery.accept_loss();
     }
@@ -120,8 +120,8 @@ fn run(mut recovery: Recovery, machine: &mut impl Machine) -> Result<(Repairs, R
         return Err(Refusal::MissingFile { file: FileName::Segment(from), next });
     }
     (repairs.aside, repairs.discarded) = (recovery.aside().to_vec(), recovery.discarded().to_vec());
-    let (recovered, found, layout) = recovery.finish_with_snapshots();
-    Ok((repairs, Repaired { recovered, found, layout }))
+    let (recovered, layout) = recovery.finish();
+    Ok((repairs, Repaired { recovered, layout }))
 }
 
 /// Whether recovery writes this file again if it is damaged.
@@ -145,15 +145,15 @@ fn has_kafkas_metadata(settings: &StartSettings, found: &FoundSnapshots, machine
     has_records || is_in_log || machine.has_file("bootstrap.checkpoint")
 }
 
-fn is_only_voter(settings: &StartSettings, Repaired { recovered, found, .. }: &Repaired) -> bool {
+fn is_only_voter(settings: &StartSettings, Repaired { recovered, .. }: &Repaired) -> bool {
     let own = ReplicaKey { id: settings.config.raft.id, directory: Some(recovered.meta.directory_id) };
-    let history = voters_found(&settings.config.raft, recovered, found);
+    let history = voters_found(&settings.config.raft, recovered);
     history.last().len() == 1 && history.last().contains(own)
 }
 
 /// Refuses to cut a log that Kafka uses too, unless a leader will give the records back.
-fn keep_kafkas_log(settings: &StartSettings, Repaired { recovered, found, .. }: &Repaired) -> Result<(), Refusal> {
-    let is_kept = found.is_kafkas && recovered.recovering.is_none() && !settings.is_loss_accepted;
+fn keep_kafkas_log(settings: &StartSettings, Repaired { recovered, .. }: &Repaired) -> Result<(), Refusal> {
+    let is_kept = recovered.snapshots.is_kafkas && recovered.recovering.is_none() && !settings.is_loss_accepted;
     let cut = recovered.cuts.iter().find(|cut| matches!(cut.file, FileName::Segment(_)));
     cut.filter(|_| is_kept).map_or(Ok(()), |cut| Err(Refusal::kafkas_log(cut)))
 }

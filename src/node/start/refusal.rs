@@ -8,7 +8,7 @@ use crate::log::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Cut, FileName, FileRange, 
 
 /// Why a node does not start. It has changed no file.
 #[derive(Clone, Debug)]
-pub(crate) enum Refusal {
+pub enum Refusal {
     OtherNode {
         found: ReplicaId,
         configured: ReplicaId,

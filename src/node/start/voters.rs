@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
-use crate::log::{FileName, FileRange, FoundSnapshots, QuorumState, Recovered};
+use crate::log::{FileName, FileRange, QuorumState, Recovered};
 use crate::node::settings::VoterSource;
 use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
 use crate::plant::Plant;
@@ -37,14 +37,9 @@ pub(crate) fn keep_only_voter(settings: &mut StartSettings, files: &[(FileName, 
 
 /// Refuses a static list that has changed too much. If the files name the voters, a node is not its own static list, and
 /// bootstrap servers count beside a list.
-pub(super) fn check(
-    settings: &mut StartSettings,
-    recovered: &Recovered,
-    found: &FoundSnapshots,
-    lines: &mut Vec<Line>,
-) -> Result<(), Refusal> {
+pub(super) fn check(settings: &mut StartSettings, recovered: &Recovered, lines: &mut Vec<Line>) -> Result<(), Refusal> {
     let config = &mut settings.config.raft;
-    if voters_found(config, recovered, found).kraft_version() > 0 {
+    if voters_found(config, recovered).kraft_version() > 0 {
         if settings.source == VoterSource::Alone {
             config.voters = VoterSet::default();
         }
@@ -75,13 +70,8 @@ pub(super) fn check(
 }
 
 /// Whether the voters have this node under a name that has no address, such as that of a former container.
-pub(super) fn is_recorded_host_gone(
-    config: &raft::Config,
-    recovered: &Recovered,
-    found: &FoundSnapshots,
-    machine: &impl Machine,
-) -> bool {
-    let voters = voters_found(config, recovered, found);
+pub(super) fn is_recorded_host_gone(config: &raft::Config, recovered: &Recovered, machine: &impl Machine) -> bool {
+    let voters = voters_found(config, recovered);
     let recorded = voters.last().endpoint(config.id).filter(|_| voters.kraft_version() > 0);
     recorded.is_some_and(|endpoint| !machine.resolves(endpoint))
 }

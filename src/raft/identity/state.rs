@@ -2,8 +2,7 @@
 
 use crate::log::{Beginning, FoundSnapshots, LogId, LogIdentity};
 
-/// The default is the state of an empty log.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(in crate::raft) struct Identity {
     /// `None` while the log is empty, and if it was cleaned before any node stored its id.
     pub log: Option<LogIdentity>,

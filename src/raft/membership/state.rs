@@ -1,15 +1,8 @@
 //! The state of a replica's own membership. Only `membership.rs` changes it, except that a change of the log sets `has_news`.
 
 use crate::ids::{DirectoryId, Endpoint, ReplicaKey};
-use crate::log::{FoundSnapshots, MetaProperties};
+use crate::log::{MetaProperties, Recovered};
 use crate::time::Instant;
-
-/// The state and the settings with which a replica takes part in snapshots and in changes of voters.
-#[derive(Clone, Debug)]
-pub struct Features {
-    pub found: FoundSnapshots,
-    pub voters: VoterSettings,
-}
 
 /// How a node takes part in changes of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,8 +23,6 @@ pub struct VoterSettings {
 
 #[derive(Debug)]
 pub(in crate::raft) struct Membership {
-    /// `None` in a replica that starts without [`Features`], which changes neither voters nor its key.
-    pub settings: Option<VoterSettings>,
     /// Whether the voters may have changed in this step.
     pub has_news: bool,
     /// Whether the voters have this replica with other listeners or versions than its own.
@@ -65,16 +56,15 @@ impl Default for VoterSettings {
 
 impl Membership {
     /// The state at the start of a replica.
-    pub fn new(meta: MetaProperties, features: Option<&Features>) -> Membership {
+    pub fn new(recovered: &Recovered) -> Membership {
         Membership {
-            settings: features.map(|features| features.voters),
             has_news: true,
             is_outdated: false,
             ahead_since: None,
             has_handed_over: false,
             noted_address: None,
-            meta,
-            former: features.map(|features| features.found.own.former_directories.clone()).unwrap_or_default(),
+            meta: recovered.meta.clone(),
+            former: recovered.snapshots.own.former_directories.clone(),
             is_replacing: false,
             noted: None,
         }

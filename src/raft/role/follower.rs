@@ -156,7 +156,7 @@ impl Follower {
 /// some, this replica may have their last copy. The script `a_follower_keeps_committed_records_that_its_leader_lacks` replays it.
 fn lacks_committed(ctx: &Context, found: &Fetched) -> Option<Conflict> {
     // A planted bug must be caught by its effects.
-    if !ctx.has_features() || !ctx.plants().is_empty() {
+    if !ctx.plants().is_empty() {
         return None;
     }
     let committed = ctx.known_committed();

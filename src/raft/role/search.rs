@@ -38,7 +38,7 @@ pub(in crate::raft) struct Search {
 impl Search {
     /// The search of a pre-vote that begins now.
     pub fn new(ctx: &Context) -> Search {
-        let is_dynamic = ctx.voters.kraft_version() > 0 && ctx.membership.settings.is_some();
+        let is_dynamic = ctx.voters.kraft_version() > 0;
         let searches = is_dynamic && !ctx.plants().contains(Plant::MovedVotersNotSearched);
         let due = searches.then(|| ctx.instant() + ctx.election_timeout() / 2);
         Search { due, untried: None, probes: Probes::default(), unasked: BTreeMap::new() }

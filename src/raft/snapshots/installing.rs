@@ -29,7 +29,6 @@ use crate::raft::{Note, SnapshotNote, identity, recovering, verification};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
 pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start: Offset) -> Result<bool, &'static str> {
-    let Some(settings) = ctx.snapshots.settings else { return Err("a snapshot was offered, and none can be taken") };
     let has_last_record = id.end <= ctx.log.end() && ctx.log.epochs().epoch_at(id.last_offset()) == Some(id.epoch);
     if has_last_record || id.end <= ctx.committed {
         // The install would take back acknowledgements.
@@ -38,7 +37,7 @@ pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start:
     if id.epoch > ctx.election.epoch {
         return Err("a snapshot of a later epoch was offered");
     }
-    if settings.cleanup == Cleanup::Keep && ctx.log.start() < ctx.log.end() {
+    if ctx.snapshots.settings.cleanup == Cleanup::Keep && ctx.log.start() < ctx.log.end() {
         ctx.note_snapshot(SnapshotNote::KeepsLog { id });
         return Ok(false);
     }

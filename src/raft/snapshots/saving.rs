@@ -43,7 +43,7 @@ pub(super) fn poll(ctx: &mut Context) {
     }
     // Snapshots grow old, and requests for them end.
     let snapshots = &mut ctx.snapshots;
-    if !snapshots.named.is_empty() && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
+    if !snapshots.named.is_empty() && snapshots.settings.cleanup == Cleanup::Delete && !snapshots.is_kafkas {
         snapshots.clean_at.get_or_insert(ctx.now.monotonic + CLEANING_PERIOD);
     }
 }
@@ -61,10 +61,10 @@ fn try_begin(ctx: &mut Context) {
     if new_bytes == 0 && !replaces_damaged {
         return;
     }
-    let SnapshotSettings { snapshot_interval, plants, .. } = *snapshots.settings();
+    let SnapshotSettings { snapshot_interval, plants, .. } = snapshots.settings;
     let interval = snapshot_interval.filter(|_| !plants.contains(Plant::SnapshotIntervalIgnored));
     snapshots.save_at = snapshots.save_at.or_else(|| Some(now + interval?));
-    let is_due = new_bytes >= snapshots.settings().snapshot_bytes || snapshots.save_at.is_some_and(|at| at <= now);
+    let is_due = new_bytes >= snapshots.settings.snapshot_bytes || snapshots.save_at.is_some_and(|at| at <= now);
     if !is_due && !replaces_damaged {
         return;
     }
@@ -88,7 +88,7 @@ pub(in crate::raft) fn on_taken(ctx: &mut Context, id: SnapshotId, bytes: Bytes)
 fn write_next(ctx: &mut Context) {
     let Some(Saving::Writing { id, file, bytes, at, .. }) = ctx.snapshots.saving.take() else { return };
     if at < bytes.len() {
-        let end = bytes.len().min(at.saturating_add(ctx.snapshots.settings().chunk_bytes));
+        let end = bytes.len().min(at.saturating_add(ctx.snapshots.settings.chunk_bytes));
         let done = ctx.snapshot_disk(SnapshotOp::Write {
             file: FileName::TakenSnapshot,
             at: at as u64,
@@ -102,7 +102,7 @@ fn write_next(ctx: &mut Context) {
     if ctx.recovery_point.certain < id.end && !ctx.vote_recovery.is_recovering() {
         recovery_point::write(ctx, ctx.log.flushed());
     }
-    let done = ctx.snapshot_disk(SnapshotOp::Name { id, file, roll_bytes: ctx.snapshots.settings().roll_bytes() });
+    let done = ctx.snapshot_disk(SnapshotOp::Name { id, file, roll_bytes: ctx.snapshots.settings.roll_bytes() });
     ctx.snapshots.saving = Some(Saving::Naming { id, file, done });
 }
 

@@ -9,10 +9,9 @@ use crate::log::snapshot::Snapshot;
 use crate::log::{DiskSeq, FoundSnapshots, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::time::Instant;
 
-/// The default is a replica whose snapshots are off.
 #[derive(Debug, Default)]
 pub(in crate::raft) struct Snapshots {
-    pub settings: Option<SnapshotSettings>,
+    pub settings: SnapshotSettings,
     /// The durable snapshots, oldest first.
     pub named: Vec<StoredSnapshot>,
     /// Whether the newest snapshot is Kafka's. The replica then takes none, because its own would lack Kafka's metadata.
@@ -91,7 +90,7 @@ impl Snapshots {
     /// The state after recovery.
     pub fn new(found: &FoundSnapshots) -> Snapshots {
         Snapshots {
-            settings: Some(found.settings),
+            settings: found.settings,
             named: found
                 .files
                 .iter()
@@ -100,11 +99,6 @@ impl Snapshots {
             is_kafkas: found.is_kafkas,
             ..Snapshots::default()
         }
-    }
-
-    /// The settings of a replica whose snapshots are on.
-    pub fn settings(&self) -> &SnapshotSettings {
-        self.settings.as_ref().expect("invariant: only a replica with snapshots has any")
     }
 
     /// The snapshot that cleaning never removes.

@@ -138,7 +138,7 @@ pub(crate) fn allow(permission: &Permission) -> Result<Allowed, ServeError> {
         Some(need) => {
             stopped.settings.is_loss_accepted = need != Need::Vote;
             let repaired = stopped.repair()?;
-            let has_others = voters.len() > 1 || repaired.found.has_older_voters;
+            let has_others = voters.len() > 1 || repaired.recovered.snapshots.has_older_voters;
             match is_voter && (has_others || waits || gets_campaign) {
                 true => stopped.let_vote(repaired, taken, permission)?,
                 false => stopped.let_start(repaired)?,
@@ -196,7 +196,7 @@ impl StoppedNode {
     /// Makes the directory that of a voter, with the directory id `taken`.
     fn let_vote(
         &mut self,
-        Repaired { recovered, found, mut layout }: Repaired,
+        Repaired { recovered, mut layout }: Repaired,
         taken: Option<DirectoryId>,
         permission: &Permission,
     ) -> Result<Outcome, ServeError> {
@@ -204,7 +204,7 @@ impl StoppedNode {
         self.marks.set(Mark::Allowed)?;
         if permission.accepts_older_voters {
             self.marks.remove(Mark::OlderVoters)?;
-        } else if found.has_older_voters {
+        } else if recovered.snapshots.has_older_voters {
             self.marks.set(Mark::OlderVoters)?;
         }
         let in_log = recovered.epochs.last().map(|entry| entry.epoch);
@@ -218,7 +218,7 @@ impl StoppedNode {
         layout.plan(DiskSeq(2), DiskOp::Recovering(None), &mut operations);
         // The key comes last, so that it never has the earlier epoch.
         if let Some(directory_id) = taken {
-            let mut own = found.own;
+            let mut own = recovered.snapshots.own.clone();
             own.former_directories.retain(|former| *former != directory_id);
             own.former_directories.insert(0, recovered.meta.directory_id);
             operations.extend(Layout::replace_meta(&MetaProperties { directory_id, ..recovered.meta }, &own));

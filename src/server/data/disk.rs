@@ -369,7 +369,7 @@ mod tests {
             preallocate_bytes: 0,
             is_only_voter: true,
         };
-        let mut recovery = Recovery::new(&directory.list().unwrap(), options);
+        let mut recovery = Recovery::new(&directory.list().unwrap(), options, Default::default());
         let (recovered, _) = loop {
             match recovery.demand().unwrap() {
                 Demand::Read(range) => recovery.supply(directory.read(range).unwrap().unwrap_or_default()),

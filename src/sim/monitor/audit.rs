@@ -126,8 +126,8 @@ fn recover_copy(
 ) -> Result<(Recovered, Vec<Discarded>), String> {
     let recovered = catch_unwind(AssertUnwindSafe(|| {
         let mut recovery = match snapshots {
-            Some(settings) => Recovery::with_snapshots(&image.listing(), options, settings),
-            None => Recovery::new(&image.listing(), options),
+            Some(settings) => Recovery::new(&image.listing(), options, settings),
+            None => Recovery::ignoring_snapshots(&image.listing(), options),
         };
         loop {
             match recovery.demand() {

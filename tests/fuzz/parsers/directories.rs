@@ -75,8 +75,8 @@ fn check_file(file: FileName, content: &[u8]) -> bool {
 pub fn check_directory(mut disk: Disk) -> bool {
     let damaged = disk.clone();
     let length = |file| damaged.content(file).map_or(0, <[u8]>::len) as u64;
-    let first = match recover(&mut disk, &options(), |_| ()) {
-        Ok((first, _)) => first,
+    let (first, mut layout) = match recover(&mut disk, &options(), |_| ()) {
+        Ok(recovered) => recovered,
         Err(error) => {
             assert!(error.at <= length(error.file), "{error}");
             return false;
@@ -85,7 +85,12 @@ pub fn check_directory(mut disk: Disk) -> bool {
     for cut in &first.cuts {
         assert!(cut.at + cut.bytes <= length(cut.file), "{cut:?}");
     }
-    let again = recover(&mut disk, &options(), |op| panic!("{op:?} after all repairs"));
+    // The start of a node records a loss.
+    let of_loss = first.recovering.map(|epoch| layout.record_loss(epoch));
+    of_loss.iter().flatten().for_each(|op| disk.apply(op));
+    let again = recover(&mut disk, &options(), |op| {
+        panic!("{op:?} after all repairs; the first recovery has cut {:?}", first.cuts)
+    });
     let (second, _) = again.expect("a directory that was repaired is readable");
     assert_eq!((first.start, first.end, first.epochs), (second.start, second.end, second.epochs));
     assert_eq!((first.tail, first.controls, first.quorum), (second.tail, second.controls, second.quorum));

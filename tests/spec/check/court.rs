@@ -29,10 +29,10 @@ use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 use kraftbed::check::{End, Observation, ObservedEvent, Violation};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use kraftbed::internal::check::{BatchMark, Damage, DiskView, Drill, Handover, Judge, MarkLog, Options, WorkDone};
-use kraftbed::internal::log::{EpochIndex, ProducerTable};
 use kraftbed::internal::raft::{
     BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, SaidHighWatermark, VoteRequest,
 };
+use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{MetaProperties, QuorumState, Recovered};
 use kraftbed::raft::{ErrorCode, Note, Request, Response, RoleKind, View, Voter, VoterSet};
 use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
@@ -254,20 +254,10 @@ impl Actor {
     fn recovered(&self, node: usize) -> Recovered {
         let (id, durable) = (ReplicaId(node as u32), self.disk().durable_end());
         let directory_id = DirectoryId([1; 16]);
-        Recovered {
-            meta: MetaProperties { cluster_id: "court".into(), node_id: id, directory_id },
-            quorum: self.quorum.clone(),
-            start: Offset::ZERO,
-            flushed: durable,
-            end: durable,
-            epochs: EpochIndex::default(),
-            producers: ProducerTable::new(1_000),
-            tail: vec![],
-            cold: vec![],
-            controls: vec![],
-            recovering: None,
-            cuts: vec![],
-        }
+        let meta = MetaProperties { cluster_id: "court".into(), node_id: id, directory_id };
+        let mut recovered = Recovered::empty(meta, SnapshotSettings::default());
+        (recovered.quorum, recovered.flushed, recovered.end) = (self.quorum.clone(), durable, durable);
+        recovered
     }
 }
 

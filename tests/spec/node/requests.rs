@@ -388,6 +388,7 @@ fn update_raft_voter(args: &mut Args) -> Outcome<UpdateRaftVoterRequest> {
         .with_cluster_id(args.take("cluster").map(|arg| text(&arg)))
         .with_current_leader_epoch(args.parse_key("epoch")?.unwrap_or(1))
         .with_voter_id(args.parse_key("voter")?.unwrap_or(2))
+        .with_voter_directory_id(uuid::Uuid::from_bytes([2; 16]))
         .with_listeners(listeners.collect()))
 }
 

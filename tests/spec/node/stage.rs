@@ -18,8 +18,10 @@ use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey, uuid_to_text};
 use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::internal::node::{Config, Input, MachineKind, Node, Output};
+use kraftbed::internal::node::{Decision, KafkaWrites, Machine, StartSettings, VoterSource, decide};
 use kraftbed::internal::protocol::ConnectionId;
-use kraftbed::log::{Demand, DiskSeq, FileName, FileOp, FileRange, MetaProperties, Recovery, RecoveryOptions};
+use kraftbed::log::SnapshotSettings;
+use kraftbed::log::{DiskSeq, FileName, FileOp, FileRange, MetaProperties};
 use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
 use kraftbed::raft;
@@ -136,35 +138,18 @@ impl Stage {
         if self.files.is_empty() {
             Layout::format_new_voter(&meta, CLUSTER_METADATA_ID).into_iter().for_each(|op| self.write(op));
         }
-        let (durable, layout) = self.recover(config.raft.voters.len() == 1)?;
+        let listing: Vec<_> = self.files.iter().map(|(&file, bytes)| (file, bytes.len() as u64)).collect();
+        let now = self.clock();
+        let decision = decide(start_settings(config), &listing, self, Prng::new(1, 1), now.wall);
+        let Decision { repairs, ready } = decision.map_err(|refusal| refusal.to_string())?;
+        repairs.operations.into_iter().for_each(|op| self.write(op));
         let mut out = Vec::new();
-        let node = Node::new(config, durable, None, layout, Prng::new(1, 1), self.clock(), &mut out);
-        self.node = Some(node);
+        self.node = Some(ready.into_node(now, &mut out));
         self.carry_out(out);
         Ok(())
     }
 
-    fn recover(&mut self, is_only_voter: bool) -> Outcome<(kraftbed::log::Recovered, Layout)> {
-        let listing: Vec<_> = self.files.iter().map(|(&file, bytes)| (file, bytes.len() as u64)).collect();
-        let options = RecoveryOptions {
-            topic_id: CLUSTER_METADATA_ID,
-            tail_bytes_max: 1 << 20,
-            producers_max: 1_000,
-            segment_bytes: 1 << 20,
-            preallocate_bytes: 0,
-            is_only_voter,
-        };
-        let mut recovery = Recovery::new(&listing, options);
-        loop {
-            match recovery.demand().map_err(|error| error.to_string())? {
-                Demand::Read(range) => recovery.supply(self.read(range)),
-                Demand::File(op) => self.write(op),
-                Demand::Finished => return Ok(recovery.finish()),
-            }
-        }
-    }
-
-    fn read(&self, range: FileRange) -> Bytes {
+    fn bytes(&self, range: FileRange) -> Bytes {
         let bytes = self.files.get(&range.file).map_or(&[][..], |bytes| bytes);
         let start = bytes.len().min(range.at as usize);
         let end = bytes.len().min((range.at + range.length) as usize);
@@ -215,8 +200,9 @@ impl Stage {
                     self.write(queued.op);
                     done.extend(queued.completes);
                 }
+                Output::RaiseRecoveryPoint(operations) => operations.into_iter().for_each(|op| self.write(op)),
                 Output::Load { load, range } => {
-                    let bytes = Ok(self.read(range));
+                    let bytes = Ok(self.bytes(range));
                     self.say(format!("load {} bytes", range.length));
                     self.step(Input::Loaded { load, bytes });
                 }
@@ -268,6 +254,38 @@ impl Stage {
     fn say(&mut self, line: String) {
         self.shown.push_str(&line);
         self.shown.push('\n');
+    }
+}
+
+impl Machine for Stage {
+    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
+        Ok(self.bytes(range))
+    }
+
+    fn has_file(&self, _name: &str) -> bool {
+        false
+    }
+
+    fn resolves(&self, _endpoint: &Endpoint) -> bool {
+        true
+    }
+}
+
+/// The node starts as a simulated or a real one does. Its fetch timeout is exact, so that a script can wait for it.
+fn start_settings(config: Config) -> StartSettings {
+    StartSettings {
+        config,
+        snapshots: SnapshotSettings::default(),
+        voters: Default::default(),
+        source: VoterSource::List,
+        kafka_writes: KafkaWrites::default(),
+        root: "log".to_owned(),
+        segment_bytes: 1 << 20,
+        preallocate_bytes: 0,
+        names_cluster: false,
+        directory_id: None,
+        is_staggered: false,
+        is_loss_accepted: false,
     }
 }
 

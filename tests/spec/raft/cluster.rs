@@ -7,7 +7,7 @@
 //! | `image 3 0..3@1 3..5@3 epoch=3 leader=1 vote=2 recovering=3 point=3` | what lies on a disk before the start |
 //! | `start [3]` | starts all, or one; again after `crash` (what was not synced is gone) or `kill` (the page cache stays) |
 //! | `wipe 3`, `forget 3` | the process is gone, and with it the disk; or the quorum-state alone |
-//! | `tick 3` | time moves to the replica's deadline, and it is told; its own time-outs fall due |
+//! | `tick 3` | time moves to the replica's deadline, and it is told; a deadline that only raises the recovery point does not count |
 //! | `advance 500ms` | time moves for all; each replica is told when its deadline comes |
 //! | `deliver [1-2]` | what is under way at this moment arrives, in order; only from 1 to 2 if said so |
 //! | `drop [1-2]` | it never arrives |
@@ -29,9 +29,11 @@ use std::time::Duration;
 
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 use kraftbed::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use kraftbed::log::LogIdentity;
 use kraftbed::log::{DiskSeq, Gone, LoadId, QuorumState, Stored};
 use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
+use kraftbed::raft::VoterNote;
 use kraftbed::raft::{
     CallError, CallId, Config, Effect, Input, LinkId, Replica, Request, Response, RoleKind, Ticket, TicketResponse,
     Voter, VoterSet,
@@ -40,7 +42,7 @@ use kraftbed::record::RecordBatch;
 use kraftbed::time::{Instant, Now, Timestamp};
 
 use crate::raft::ask::{batch, duration, link, listener, node_id, within};
-use crate::raft::disk::Disk;
+use crate::raft::disk::{Disk, Write};
 use crate::raft::show;
 
 /// A script's world.
@@ -88,7 +90,7 @@ struct Message {
 
 #[derive(Clone)]
 enum What {
-    Request { body: Request, link: LinkId },
+    Request { body: Request, link: LinkId, log: Option<LogIdentity> },
     Response { body: Response, incarnation: u64 },
 }
 
@@ -249,7 +251,7 @@ impl Cluster {
             let recovered = node.disk.platter.recover(ReplicaId(id), tail_batches);
             let prng = Prng::new(u64::from(id), node.incarnation);
             let mut out = Vec::new();
-            node.replica = Some(Replica::recover(node.config.clone(), recovered, None, prng, now, &mut out));
+            node.replica = Some(Replica::recover(node.config.clone(), recovered, prng, now, &mut out));
             self.carry_out(id, out)?;
             let node = &self.nodes[&id];
             let shown = show::view(&node.replica.as_ref().ok_or("started")?.view());
@@ -269,9 +271,16 @@ impl Cluster {
     }
 
     fn tick(&mut self, id: u32) -> Outcome {
-        let deadline = self.replica(id)?.deadline().ok_or("nothing is due")?;
-        self.now = self.now.max(deadline);
-        self.step(id, Input::Tick)
+        loop {
+            let deadline = self.replica(id)?.deadline().ok_or("nothing is due")?;
+            self.now = self.now.max(deadline);
+            let effects = self.effects_of(id, Input::Tick)?;
+            let only_raises = matches!(effects[..], [Effect::RaiseRecoveryPoint(_)]);
+            self.carry_out(id, effects)?;
+            if !only_raises {
+                return Ok(());
+            }
+        }
     }
 
     fn advance(&mut self, by: Duration) -> Outcome {
@@ -297,11 +306,11 @@ impl Cluster {
                 continue;
             }
             match message.what {
-                What::Request { body, link } => {
+                What::Request { body, link, log } => {
                     let incarnation = self.nodes[&message.from].incarnation;
                     let asker = Asker::Peer { node: message.from, call: message.call, incarnation };
                     let ticket = self.ticket(asker);
-                    self.step(message.to, Input::Request { ticket, link, log: None, body })?;
+                    self.step(message.to, Input::Request { ticket, link, log, body })?;
                 }
                 What::Response { body, incarnation } if incarnation == self.nodes[&message.to].incarnation => {
                     let calls = &mut self.nodes.get_mut(&message.to).ok_or("no such node")?.calls;
@@ -431,12 +440,17 @@ impl Cluster {
     }
 
     pub fn step(&mut self, id: u32, input: Input) -> Outcome {
+        let effects = self.effects_of(id, input)?;
+        self.carry_out(id, effects)
+    }
+
+    fn effects_of(&mut self, id: u32, input: Input) -> Result<Vec<Effect>, Box<dyn Error>> {
         let now = self.clock();
         let node = self.nodes.get_mut(&id).ok_or("no such node")?;
         let mut out = Vec::new();
         node.replica.as_mut().ok_or("the node is down")?.step(now, input, &mut out);
         self.judge_leader(id)?;
-        self.carry_out(id, out)
+        Ok(out)
     }
 
     fn carry_out(&mut self, id: u32, out: Vec<Effect>) -> Outcome {
@@ -465,13 +479,27 @@ impl Cluster {
                 let node = self.nodes.get_mut(&id).ok_or("no such node")?;
                 let is_superseding = node.calls.insert(peer, call).is_some();
                 let link = self.link(id, peer, is_superseding);
-                self.messages.push(Message { from: id, to: peer, call, what: What::Request { body, link } });
+                let what = What::Request { body, link, log: self.replica(id)?.log_identity() };
+                self.messages.push(Message { from: id, to: peer, call, what });
             }
             Effect::Answer { ticket, body } => self.carry_answer(id, ticket, body)?,
             Effect::Disk { seq: DiskSeq(seq), op } => {
                 writeln!(self.lines, "n{id} disk#{seq} {}", show::disk(&op))?;
-                self.nodes.get_mut(&id).ok_or("no such node")?.disk.submit(DiskSeq(seq), op);
+                let write = Write::Log(op, self.replica(id)?.committed_to_store());
+                self.disk(id)?.submit(DiskSeq(seq), write);
             }
+            Effect::ReplaceMeta { seq, meta, own } => {
+                writeln!(self.lines, "n{id} disk#{} meta.properties", seq.0)?;
+                self.disk(id)?.submit(seq, Write::Meta(meta.directory_id, own));
+            }
+            Effect::RaiseRecoveryPoint(point) => {
+                writeln!(self.lines, "n{id} background: recovery point {point}")?;
+                let committed = self.replica(id)?.committed_to_store();
+                self.disk(id)?.raise_recovery_point(point, committed);
+            }
+            Effect::Verify { load, piece } => writeln!(self.lines, "n{id} verify#{} {piece:?}", load.0)?,
+            Effect::VoterNote(VoterNote::NewKey { .. }) => writeln!(self.lines, "n{id} note: takes a new key")?,
+            Effect::Conflict(conflict) => writeln!(self.lines, "n{id} conflict: {conflict:?}")?,
             Effect::Load { load, what } => {
                 writeln!(self.lines, "n{id} load#{} {}", load.0, show::stored(&what))?;
                 self.nodes.get_mut(&id).ok_or("no such node")?.loads.push_back((load, what));
@@ -482,7 +510,9 @@ impl Cluster {
             }
             Effect::Stopped => writeln!(self.lines, "n{id} stopped")?,
             Effect::Note(note) => writeln!(self.lines, "n{id} note: {}", show::note(&note))?,
-            other => return Err(format!("unexpected effect {other:?}").into()),
+            other => {
+                return Err(format!("the dialect has no snapshots and no changes of voters, found {other:?}").into());
+            }
         }
         Ok(())
     }
@@ -578,6 +608,10 @@ impl Cluster {
 
     fn replica(&self, id: u32) -> Result<&Replica, Box<dyn Error>> {
         Ok(self.nodes.get(&id).and_then(|node| node.replica.as_ref()).ok_or("the node is down")?)
+    }
+
+    fn disk(&mut self, id: u32) -> Result<&mut Disk, Box<dyn Error>> {
+        Ok(&mut self.nodes.get_mut(&id).ok_or("no such node")?.disk)
     }
 
     fn clock(&self) -> Now {

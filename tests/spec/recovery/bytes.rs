@@ -63,11 +63,12 @@ fn directories_of_a_real_kafka_are_read_whole() {
     assert_eq!(seen, EXPECTED);
 }
 
+/// Only the directories `node0` have snapshots. Their newest one replaces the control records of all four leaders.
 const EXPECTED: [&str; 6] = [
-    "kraft-version-0/node0: 0..171 in epochs [(1, 0), (3, 41), (4, 64), (5, 97)], 4 leaders, quorum-state version 0",
+    "kraft-version-0/node0: 0..171 in epochs [(1, 0), (3, 41), (4, 64), (5, 97)], 0 leaders, quorum-state version 0",
     "kraft-version-0/node1: 0..171 in epochs [(1, 0), (3, 41), (4, 64), (5, 97)], 4 leaders, quorum-state version 0",
     "kraft-version-0/node2: 123..171 in epochs [(5, 123)], 0 leaders, quorum-state version 0",
-    "kraft-version-1/node0: 0..186 in epochs [(1, 0), (2, 56), (3, 79), (4, 113)], 4 leaders, quorum-state version 1",
+    "kraft-version-1/node0: 0..186 in epochs [(1, 0), (2, 56), (3, 79), (4, 113)], 0 leaders, quorum-state version 1",
     "kraft-version-1/node1: 139..186 in epochs [(4, 139)], 0 leaders, quorum-state version 1",
     "kraft-version-1/node2: 0..186 in epochs [(1, 0), (2, 56), (3, 79), (4, 113)], 4 leaders, quorum-state version 1",
 ];

@@ -3,6 +3,7 @@
 
 use kraftbed::ids::{Epoch, Offset, ReplicaId};
 use kraftbed::internal::log::{CLUSTER_METADATA_ID, EpochIndex, FileQueue, Layout};
+use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{
     Demand, DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, Recovered, Recovery,
     RecoveryOptions,
@@ -13,7 +14,7 @@ use kraftbed::time::Timestamp;
 
 use crate::recovery::queue::push_all;
 
-use super::disk::{Disk, Loss, options, recover};
+use super::disk::{Disk, Loss, finish, options, recover};
 
 const CASES: u64 = 3000;
 
@@ -213,7 +214,7 @@ impl Case {
     fn recover(&mut self) -> (Recovered, Layout) {
         loop {
             self.format();
-            let mut recovery = Recovery::new(&self.disk.listing(), self.options.clone());
+            let mut recovery = Recovery::new(&self.disk.listing(), self.options.clone(), SnapshotSettings::default());
             let finished = loop {
                 match recovery.demand().expect("a crash never makes a directory unreadable") {
                     Demand::Read(range) => recovery.supply(self.disk.read(range)),
@@ -225,7 +226,7 @@ impl Case {
                 }
             };
             if finished {
-                let (recovered, layout) = recovery.finish();
+                let (recovered, layout) = finish(recovery, &mut self.disk);
                 self.check(&recovered);
                 return (recovered, layout);
             }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kraftbed::internal::log::{CLUSTER_METADATA_ID, Directory, Layout};
+use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{Demand, FileName, FileOp, FileRange, Recovered, Recovery, RecoveryError, RecoveryOptions};
 use kraftbed::prng::Prng;
 
@@ -237,7 +238,7 @@ pub fn recover(
     options: &RecoveryOptions,
     mut repairs: impl FnMut(&FileOp),
 ) -> Result<(Recovered, Layout), RecoveryError> {
-    let mut recovery = Recovery::new(&disk.listing(), options.clone());
+    let mut recovery = Recovery::new(&disk.listing(), options.clone(), SnapshotSettings::default());
     loop {
         match recovery.demand()? {
             Demand::Read(range) => recovery.supply(disk.read(range)),
@@ -245,7 +246,16 @@ pub fn recover(
                 repairs(&op);
                 disk.apply(&op);
             }
-            Demand::Finished => return Ok(recovery.finish()),
+            Demand::Finished => return Ok(finish(recovery, disk)),
         }
     }
+}
+
+/// Gives the directory its first recovery point, as the start of a node does.
+pub fn finish(recovery: Recovery, disk: &mut Disk) -> (Recovered, Layout) {
+    let (recovered, mut layout) = recovery.finish();
+    if recovered.recovering.is_none() && !recovered.snapshots.has_recovery_point {
+        layout.begin_recovery_point().iter().for_each(|op| disk.apply(op));
+    }
+    (recovered, layout)
 }

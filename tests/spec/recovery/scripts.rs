@@ -8,6 +8,7 @@
 //! | `only N` | the next operation stops after N file operations |
 //! | `kill`, `power keep=all\|none` | forget the incarnation; lose what is unsynced |
 //! | `flip FILE AT`, `zeros FILE N`, `put FILE TEXT`, `remove FILE`, `stamp FILE AT epoch=E` | meddle with the platter |
+//! | `snapshot END@EPOCH` | puts a snapshot of Kafka's controllers into the directory |
 //! | `files`, `locate OFFSET MAX`, `locate_snapshot END@EPOCH POSITION MAX` | show what is there |
 
 use std::error::Error;
@@ -15,6 +16,7 @@ use std::error::Error;
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
+use kraftbed::log::Snapshot;
 use kraftbed::log::{
     DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, RecoveryOptions, SnapshotId, Stored,
 };
@@ -84,9 +86,14 @@ impl Runner for Script {
                 self.locate(&Stored::Log { from: Offset(from.parse()?), bytes_max: max.parse()? })
             }
             ("locate_snapshot", [id, position, max]) => {
-                let (end, epoch) = id.split_once('@').ok_or("END@EPOCH")?;
-                let id = SnapshotId { end: Offset(end.parse()?), epoch: Epoch(epoch.parse()?) };
+                let id = snapshot_id(id)?;
                 self.locate(&Stored::Snapshot { id, position: position.parse()?, bytes_max: max.parse()? })
+            }
+            ("snapshot", [id]) => {
+                let mut snapshot = Snapshot::bootstrap(&[]);
+                (snapshot.id, snapshot.controls) = (snapshot_id(id)?, Vec::new());
+                self.disk.put(FileName::Snapshot(snapshot.id), snapshot.encode(1 << 10).to_vec());
+                Ok(String::new())
             }
             ("files", []) => Ok(self.files()),
             (meddle, [file, rest @ ..]) => self.meddle(meddle, file, rest, &keys),
@@ -244,6 +251,11 @@ impl Script {
         self.disk.put(file, content);
         Ok(String::new())
     }
+}
+
+fn snapshot_id(text: &str) -> Result<SnapshotId, Box<dyn Error>> {
+    let (end, epoch) = text.split_once('@').ok_or("END@EPOCH")?;
+    Ok(SnapshotId { end: Offset(end.parse()?), epoch: Epoch(epoch.parse()?) })
 }
 
 fn quorum(keys: &[(String, String)]) -> Result<QuorumState, Box<dyn Error>> {

@@ -126,7 +126,7 @@ impl Leader {
     fn add(&mut self, ctx: &mut Context, key: ReplicaKey, listeners: Vec<Listener>, probes: &mut Probes) -> Progress {
         let voter = record(ctx, key, listeners, (0, 0))?;
         self.check_dynamic(ctx)?;
-        if ctx.membership.settings.is_some_and(|settings| settings.names_no_quorum) {
+        if ctx.config.membership.names_no_quorum {
             return Err(ChangeError::InvalidRequest.because(NAMES_NO_QUORUM));
         }
         if let Some(known) = ctx.voters().find(key.id) {
@@ -236,7 +236,7 @@ impl Leader {
 pub(super) fn first_records(ctx: &Context) -> Vec<ControlRecord> {
     let level = ctx.voters.kraft_version();
     let is_updated = ctx.is_own_entry_outdated() && ctx.other_recorded_address().is_none();
-    if level == 0 || ctx.membership.settings.is_none() || (ctx.voters.last_offset().is_some() && !is_updated) {
+    if level == 0 || (ctx.voters.last_offset().is_some() && !is_updated) {
         return Vec::new();
     }
     let voters = if is_updated { ctx.voters().records_with(own_record(ctx)) } else { ctx.voters().records() };

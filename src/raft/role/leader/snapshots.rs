@@ -57,7 +57,7 @@ impl Leader {
         if position == 0 {
             verification::on_snapshot_requested(ctx);
         }
-        let bytes_max = request.max_bytes.min(ctx.snapshots.settings().chunk_bytes);
+        let bytes_max = request.max_bytes.min(ctx.snapshots.settings.chunk_bytes);
         self.load(ctx, Loading::Chunk(ParkedChunk { ticket, id, size, position, bytes_max }));
     }
 }

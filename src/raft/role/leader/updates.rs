@@ -57,7 +57,7 @@ enum Decision {
 impl Updates {
     /// The state at the start of a leadership.
     pub fn new(ctx: &Context) -> Updates {
-        Updates { pending: Vec::new(), own_due: ctx.membership.settings.map(|_| ctx.instant()), hands_over: false }
+        Updates { pending: Vec::new(), own_due: Some(ctx.instant()), hands_over: false }
     }
 
     /// Handles the answer to a probe.

@@ -5,11 +5,9 @@ use bytes::Bytes;
 use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::check::kinds::process;
-use crate::ids::Offset;
+use crate::log::SnapshotSettings;
 use crate::log::checkpoint::read_epochs;
-use crate::log::epochs::EpochIndex;
-use crate::log::producers::ProducerTable;
-use crate::log::{FileName, FileRange, MetaProperties, Recovered};
+use crate::log::{FileName, FileRange, Recovered};
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::adapter_protocol::Rule;
@@ -85,7 +83,7 @@ impl Cluster<'_> {
     /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
     /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
     fn recovered_by(&mut self, host: HostId) -> Recovered {
-        let nothing = nothing_recovered(self.hosts[host].meta(&self.plan));
+        let nothing = Recovered::empty(self.hosts[host].meta(&self.plan), SnapshotSettings::default());
         let evidence = self.foreign_nodes.evidence;
         if evidence.has_entries() {
             let state = &self.hosts[host];
@@ -140,21 +138,4 @@ impl Cluster<'_> {
 /// The bytes of a file as a process finds them; none if there is no such file.
 pub(super) fn content(disk: &Disk, file: FileName) -> Bytes {
     disk.read(FileRange { file, at: 0, length: u64::MAX })
-}
-
-fn nothing_recovered(meta: MetaProperties) -> Recovered {
-    Recovered {
-        meta,
-        quorum: None,
-        start: Offset::ZERO,
-        flushed: Offset::ZERO,
-        end: Offset::ZERO,
-        epochs: EpochIndex::default(),
-        producers: ProducerTable::new(0),
-        tail: Vec::new(),
-        cold: Vec::new(),
-        controls: Vec::new(),
-        recovering: None,
-        cuts: Vec::new(),
-    }
 }
