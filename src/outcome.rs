@@ -45,8 +45,6 @@ pub struct Outcome {
     pub seed: u64,
     /// The judgement.
     pub verdict: Verdict,
-    /// The violation as data.
-    pub details: Option<Details>,
     /// The run's digest: of every event in order, so that equal digests mean equal runs.
     pub digest: u64,
     /// Simulated events.
@@ -72,6 +70,14 @@ pub struct Outcome {
 }
 
 impl Outcome {
+    /// The violation as data.
+    pub fn details(&self) -> Option<&Details> {
+        match &self.verdict {
+            Verdict::Violated(violation) => violation.details.as_ref(),
+            Verdict::Passed | Verdict::Undecided(_) => None,
+        }
+    }
+
     /// The kinds of fault that took effect, with their numbers.
     pub(crate) fn faults(&self) -> impl Iterator<Item = (&'static str, u64)> {
         self.doses.iter().map(|(kind, count)| (kind.name(), *count))
@@ -109,9 +115,9 @@ impl Outcome {
     /// Equal for failures that probably have the same cause; `None` for a run that did not fail.
     pub fn signature(&self) -> Option<String> {
         match &self.verdict {
-            Verdict::Violated(Violation { property, .. }) => Some(
-                self.details.as_ref().map_or_else(|| (*property).to_owned(), |details| details.signature(property)),
-            ),
+            Verdict::Violated(Violation { property, .. }) => {
+                Some(self.details().map_or_else(|| (*property).to_owned(), |details| details.signature(property)))
+            }
             Verdict::Passed | Verdict::Undecided(_) => None,
         }
     }

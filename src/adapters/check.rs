@@ -181,8 +181,8 @@ fn play(
     let (Played { outcome, tape, core, .. }, known) = play_cured(name, scenario, &run);
     known.into_iter().for_each(|what| report(&RuleResult::Known { what, scenario: name }));
     let failed = |why: String| Some(RuleResult::Failed { why, scenario: name, core });
-    let is_spinning = outcome.details.as_ref().is_some_and(|details| SPINS.contains(&details.kind.as_str()));
-    let has_ended = outcome.details.as_ref().is_some_and(|details| details.kind == "core_ended");
+    let is_spinning = outcome.details().is_some_and(|details| SPINS.contains(&details.kind.as_str()));
+    let has_ended = outcome.details().is_some_and(|details| details.kind == "core_ended");
     let result = match outcome.verdict {
         Verdict::Passed if outcome.operations == 0 => failed(NOT_SERVED.to_owned()),
         Verdict::Undecided(why) if why == NOTHING_JUDGED => failed(NOT_SERVED.to_owned()),

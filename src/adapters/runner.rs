@@ -113,7 +113,7 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
                 "the runs of one process ended together, and no time was left to find the one at fault; a sweep with \
                  --core-timeout and without a time limit finds it: {error}"
             );
-            (finished.outcome.verdict, finished.outcome.details) = (Verdict::Undecided(why), None);
+            finished.outcome.verdict = Verdict::Undecided(why);
             return played;
         }
         tape.borrow_mut().rewind();

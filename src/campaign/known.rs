@@ -287,7 +287,7 @@ impl FindingList {
             return None;
         }
         let plan = named.scenario.plan(outcome.seed, &named.name);
-        let cores = accused_cores(&plan, violation.node, outcome.details.as_ref());
+        let cores = accused_cores(&plan, violation.node, outcome.details());
         let is_waived = plan.waive.iter().any(|name| name == violation.property);
         let is_open = |finding: &&ListedFinding| match finding.cure {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
@@ -399,7 +399,7 @@ impl ListedFinding {
 
     /// Whether a run ended in one of its violations.
     fn fits(&self, named: &Named, outcome: &Outcome) -> bool {
-        let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, &outcome.details) else { return false };
+        let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, outcome.details()) else { return false };
         self.violations.iter().any(|listed| {
             let is_here = listed.scenario.as_ref().is_none_or(|scenario| *scenario == named.name);
             listed.property == violation.property && listed.fits(details) && is_here

@@ -328,7 +328,7 @@ impl File {
         };
         let properties = check::all();
         let known: Vec<&str> =
-            properties.iter().map(|(name, _)| *name).chain(check::DEMANDS.map(|(name, _)| name)).collect();
+            properties.iter().map(|(name, _)| *name).chain(check::OF_SCENARIOS.map(|(name, _)| name)).collect();
         // Results and printed commands have the path as text.
         let Some(shown) = self.path.to_str().map(str::to_owned) else {
             let why = "found a path that is not UTF-8, expected one that is; rename the file or its folder";

@@ -30,7 +30,7 @@ use crate::campaign::replay::record;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
-use crate::check::{Detailed, Details, Violation};
+use crate::check::{Details, Violation};
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
@@ -234,7 +234,7 @@ pub enum Update<'a> {
     Failed(&'a Named, u64, &'a RunFailure),
     /// The run has met known findings, and this is the scenario with their workarounds.
     Cured(&'a Named, u64),
-    Warned(&'a Named, u64, &'a [Detailed]),
+    Warned(&'a Named, u64, &'a [Violation]),
     Measured(&'a Named, u64, &'a RunFigures),
     /// Steps of this seed did not do all that they should.
     Missed(&'a Named, u64, &'a [MissedStep]),
@@ -457,7 +457,7 @@ fn note_failure(failures: &mut Groups, named: &Named, outcome: &Outcome) {
             seed: outcome.seed,
             digest: outcome.digest,
             property: violation.property.to_owned(),
-            details: outcome.details.clone(),
+            details: outcome.details().cloned(),
             signature: signature.clone(),
             is_as_expected,
             count: 0,
@@ -471,7 +471,7 @@ fn note_failure(failures: &mut Groups, named: &Named, outcome: &Outcome) {
             failure.named = named.clone();
             failure.seed = outcome.seed;
             failure.digest = outcome.digest;
-            failure.details.clone_from(&outcome.details);
+            failure.details = outcome.details().cloned();
         }
     }
 }
@@ -484,7 +484,7 @@ pub(crate) fn run_made(scenario: usize, outcome: &Outcome, known: Vec<KnownViola
         Verdict::Undecided(why) => Some((None, why.clone())),
     };
     let trouble = trouble.map(|(property, message)| {
-        let (details, signature) = (outcome.details.clone(), outcome.signature());
+        let (details, signature) = (outcome.details().cloned(), outcome.signature());
         Box::new(RunFailure { property, details, message, signature, replay: String::new() })
     });
     let (seed, digest, events) = (outcome.seed, outcome.digest, outcome.events);

@@ -9,7 +9,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, Seen};
 use crate::check::kinds::ViolationKind;
 use crate::check::property::Property;
-use crate::check::{Detailed, End, Evidence, Interests, Ledger};
+use crate::check::{End, Evidence, Interests, Ledger, Violation};
 
 /// A property of this crate. The methods that [`Property`] also has mean the same here.
 pub(crate) trait BuiltIn: fmt::Debug + 'static {
@@ -19,11 +19,11 @@ pub(crate) trait BuiltIn: fmt::Debug + 'static {
         Interests::NONE
     }
 
-    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Violation> {
         Ok(())
     }
 
-    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         Ok(())
     }
 
@@ -39,7 +39,7 @@ pub(crate) trait BuiltIn: fmt::Debug + 'static {
 
     /// The violation of this property by an observation.
     #[cold]
-    fn violated(&self, seen: &Seen<'_>, kind: impl ViolationKind) -> Result<(), Detailed> {
+    fn violated(&self, seen: &Seen<'_>, kind: impl ViolationKind) -> Result<(), Violation> {
         let Observation { at, node, .. } = *seen.observation;
         Err(kind.violation(Self::DESCRIPTION.name, at, (node != Observation::NO_NODE).then_some(node)))
     }
@@ -60,7 +60,7 @@ pub(crate) trait BuiltIn: fmt::Debug + 'static {
         end: &End<'_>,
         node: Option<usize>,
         kind: impl ViolationKind,
-    ) -> Result<(), Detailed> {
+    ) -> Result<(), Violation> {
         Err(kind.violation(Self::DESCRIPTION.name, end.at, node))
     }
 }
@@ -174,11 +174,11 @@ impl<P: BuiltIn> Property for AsProperty<P> {
         self.0.interests()
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         self.0.observe(seen)
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         self.0.finish(end, ledger)
     }
 

@@ -9,7 +9,7 @@ use crate::check::counter::Counter;
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::facts::Checksum;
 use crate::check::kinds::{Value, ViolationKind, clients, replication, storage};
-use crate::check::{DEMANDS, Detailed, End, Judge, Options, Subject, descriptions};
+use crate::check::{End, Judge, OF_SCENARIOS, Options, Subject, Violation, descriptions};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::{ClientId, value};
 use crate::ids::Offset;
@@ -40,7 +40,7 @@ pub(crate) struct Findings {
     /// Properties and kinds of violation that are not judged.
     pub waive: Vec<String>,
     /// The first violation.
-    pub violation: Option<Detailed>,
+    pub violation: Option<Violation>,
     /// The first reason why the run cannot be judged.
     pub undecided: Option<String>,
     /// The marks of the properties that have been put to the test.
@@ -74,7 +74,7 @@ impl Findings {
         let found = events.into_iter().find_map(|event| judge.observe(&observation(event)));
         let (settle, unanswered) = (None, None);
         let end = End { at, views: &[], disks: &[], history, settle, unfinished: 0, efforts: &[], unanswered };
-        let found = found.or_else(|| judge.finish_in_detail(&end));
+        let found = found.or_else(|| judge.finish(&end));
         self.violation = self.violation.take().or(found);
         self.undecided = self.undecided.take().or(judge.undecided());
         for (property, checks) in judge.exercised().into_iter().filter(|(_, checks)| *checks > 0) {
@@ -89,7 +89,7 @@ impl Findings {
             let is_first = self.violation.is_none();
             let found = compare_with_answers(log, all, &told).err();
             self.note(ACKED_WRITES_SURVIVE, at, found.as_ref().map(|kind| (Some(log.node), kind as _)));
-            if let Some(Detailed { violation, .. }) = self.violation.as_mut().filter(|_| is_first) {
+            if let Some(violation) = self.violation.as_mut().filter(|_| is_first) {
                 violation.message = format!("in the files of node {}, {}", log.node, violation.message);
             }
         }
@@ -158,7 +158,7 @@ pub(crate) fn first_difference<'a>(
 
 /// The properties that these marks count as checked, in the order of the judge.
 pub(crate) fn checked(exercised: &BTreeMap<String, u64>) -> Vec<&'static str> {
-    let names = descriptions().map(|property| property.name).chain(DEMANDS.map(|(name, _)| name));
+    let names = descriptions().map(|property| property.name).chain(OF_SCENARIOS.map(|(name, _)| name));
     names.filter(|name| Counter::Checks.is_reached(exercised, name)).collect()
 }
 
@@ -267,10 +267,10 @@ mod tests {
         let mut findings = Findings::default();
         let history = Vec::from_iter((10..).zip(outcomes).map(append));
         findings.judge_logs(Instant(3), &history, &FinalLogs { logs, end: Offset(3), are_cleaned });
-        let Detailed { violation, details } = findings.violation?;
+        let violation = findings.violation?;
         assert_eq!(violation.node, Some(1));
         assert!(checked(&findings.exercised).contains(&violation.property), "{violation}");
-        Some(details?.kind)
+        Some(violation.details?.kind)
     }
 
     #[test]

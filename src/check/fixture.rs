@@ -11,8 +11,8 @@ use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::step::{ClientRequest, ResponseFrame, Step, StepInput};
 use crate::check::{
-    BatchMark, BuiltIn, ClientResponse, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Evidence, Judge,
-    MarkLog, NodeSettings, Settle, Violation, WrittenVoters,
+    BatchMark, BuiltIn, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Evidence, Judge, MarkLog,
+    NodeSettings, Settle, Violation, WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
@@ -421,12 +421,12 @@ impl Stage {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();
         let views: Vec<_> = self.nodes.iter().map(|actor| Some(actor.view(&self.voters))).collect();
         let end = End { at: self.at, views: &views, disks: &disks, ..end };
-        self.judge.finish_in_detail(&end).map_or(Ok(()), |found| Err(self.note_kind(found)))
+        self.judge.finish(&end).map_or(Ok(()), |found| Err(self.note_kind(found)))
     }
 
-    fn note_kind(&mut self, found: Detailed) -> Violation {
-        self.last_kind = found.details.map(|details| details.kind);
-        found.violation
+    fn note_kind(&mut self, found: Violation) -> Violation {
+        self.last_kind = found.details.as_ref().map(|details| details.kind.clone());
+        found
     }
 }
 

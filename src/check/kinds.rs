@@ -38,7 +38,7 @@ use crate::check::{self, Details};
 /// The rule that a violation of this property breaks: that of its kind. Without a known kind, as in the results of commit 50809fa,
 /// it is the statement of the property. `None` for a property of another crate.
 pub(crate) fn rule(property: &str, details: Option<&Details>) -> Option<&'static str> {
-    let mut statements = check::all().into_iter().chain(check::DEMANDS);
+    let mut statements = check::all().into_iter().chain(check::OF_SCENARIOS);
     let statement = statements.find(|(name, _)| *name == property).map(|(_, statement)| statement);
     if statement.is_none() && property != check::CORE {
         return None;
@@ -89,7 +89,7 @@ const TABLES: &[&[Explanation]] = &[
 mod tests {
     use super::*;
     use crate::check::kinds::election::Kind;
-    use crate::check::{Detailed, Fact};
+    use crate::check::{Fact, Violation};
     use crate::ids::{Epoch, ReplicaId};
     use crate::time::Instant;
 
@@ -113,8 +113,8 @@ mod tests {
     #[test]
     fn facts_and_sentence_say_the_same() {
         let kind = Kind::TwoLeaders { epoch: Epoch(7), nodes: [1, 3].map(ReplicaId), named_by_nodes: [0, 2] };
-        let Detailed { violation, details } = kind.violation("one_leader_per_epoch", Instant::ZERO, Some(2));
-        let details = details.expect("a kind has details");
+        let violation = kind.violation("one_leader_per_epoch", Instant::ZERO, Some(2));
+        let details = violation.details.expect("a kind has details");
         assert_eq!(details.signature("one_leader_per_epoch"), "one_leader_per_epoch: two_leaders");
         assert_eq!(details.facts.numbers("epoch"), [7]);
         assert_eq!(details.facts.get("nodes"), Some(&Fact::List(vec![Fact::Number(1), Fact::Number(3)])));

@@ -107,7 +107,7 @@ pub use observation::{
 pub use process::canary::Canary;
 pub use process::no_busy_loop::NO_BUSY_LOOP;
 pub(crate) use process::no_busy_loop::steps_max;
-pub use property::{Detailed, Property, Violation};
+pub use property::{Property, Violation};
 pub use registry::{all, is_liveness, missing, unjudged};
 pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_count, judged_words};
 pub use step::{ClientResponse, NodeSettings, NodeTime};
@@ -136,11 +136,8 @@ pub(crate) const LONGEST_OUTAGE: &str = "longest_outage";
 pub const CORE: &str = "core_keeps_rules";
 
 /// The properties that a scenario itself defines, with their statements.
-pub const OF_SCENARIOS: [(&str, &str); 2] = [
+pub const OF_SCENARIOS: [(&str, &str); 3] = [
     (UNTIL, "Each condition that the scenario waits for comes true in time."),
     (LEADER_CHANGES, "While faults last, leadership changes as often as the scenario expects."),
+    (LONGEST_OUTAGE, "No outage is longer than the scenario allows."),
 ];
-
-/// The same, with the properties for which that released array has no room.
-pub(crate) const DEMANDS: [(&str, &str); 3] =
-    [OF_SCENARIOS[0], OF_SCENARIOS[1], (LONGEST_OUTAGE, "No outage is longer than the scenario allows.")];

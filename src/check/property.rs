@@ -8,6 +8,7 @@ use crate::time::Instant;
 
 /// A property that did not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Violation {
     /// The property's name.
     pub property: &'static str,
@@ -17,14 +18,15 @@ pub struct Violation {
     pub at: Instant,
     /// The node to look at, if one.
     pub node: Option<usize>,
-}
-
-/// A violation with its data.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Detailed {
-    pub violation: Violation,
     /// The violation as data; `None` if the property reports a message alone.
     pub details: Option<Details>,
+}
+
+impl Violation {
+    /// A violation at this time, with a message alone.
+    pub fn new(property: &'static str, at: Instant, message: impl Into<String>) -> Violation {
+        Violation { property, message: message.into(), at, node: None, details: None }
+    }
 }
 
 impl fmt::Display for Violation {
@@ -42,11 +44,11 @@ pub trait Property: fmt::Debug {
         Interests::NONE
     }
     /// Looks at one observation that is of interest.
-    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Violation> {
         Ok(())
     }
     /// Judges the end of the run.
-    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         Ok(())
     }
     /// Why it cannot say whether it holds, after [`Property::finish`]; `None` when it can.

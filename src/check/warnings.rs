@@ -4,14 +4,14 @@
 
 use std::cell::RefCell;
 
-use crate::check::Detailed;
+use crate::check::Violation;
 
 /// The first warning of each kind, in the order of time.
 #[derive(Debug, Default)]
 pub(crate) struct Warnings {
     /// The properties and kinds that give neither a warning nor a violation.
     waived: Vec<String>,
-    found: RefCell<Vec<Detailed>>,
+    found: RefCell<Vec<Violation>>,
 }
 
 impl Warnings {
@@ -20,7 +20,7 @@ impl Warnings {
     }
 
     /// Keeps a warning, unless it is waived or repeats a kind.
-    pub fn add(&self, warning: Detailed) {
+    pub fn add(&self, warning: Violation) {
         let mut found = self.found.borrow_mut();
         if !self.is_waived(&warning) && found.iter().all(|earlier| earlier.kind() != warning.kind()) {
             found.push(warning);
@@ -28,24 +28,24 @@ impl Warnings {
     }
 
     /// Whether the run waives the property or the kind of this violation.
-    pub fn is_waived(&self, found: &Detailed) -> bool {
-        self.waived.iter().any(|name| name == found.violation.property || name == found.kind())
+    pub fn is_waived(&self, found: &Violation) -> bool {
+        self.waived.iter().any(|name| name == found.property || name == found.kind())
     }
 
     /// The earliest one.
-    pub fn first(&self) -> Option<Detailed> {
+    pub fn first(&self) -> Option<Violation> {
         self.found.borrow().first().cloned()
     }
 
     /// All of them, the earliest first.
-    pub fn all(&self) -> Vec<Detailed> {
+    pub fn all(&self) -> Vec<Violation> {
         self.found.borrow().clone()
     }
 }
 
-impl Detailed {
+impl Violation {
     /// The word of its kind, or the name of a property that has no kinds.
     pub(crate) fn kind(&self) -> &str {
-        self.details.as_ref().map_or(self.violation.property, |details| &details.kind)
+        self.details.as_ref().map_or(self.property, |details| &details.kind)
     }
 }

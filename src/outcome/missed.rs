@@ -49,7 +49,6 @@ impl Outcome {
         };
         if is_doubtful {
             self.verdict = Verdict::Undecided(format!("{STEP_IN_VAIN}{}", step.why));
-            self.details = None;
         }
     }
 }

@@ -66,12 +66,12 @@ impl Case {
             Verdict::Violated(_) if outcome.as_expected(expect) == Some(true) => None,
             Verdict::Undecided(why) => Some(Problem::new(None, why, replay, "")),
             Verdict::Violated(violation) => {
-                let details = outcome.details.as_ref();
+                let details = outcome.details();
                 Some(Problem::with_details(Some(violation.property), details, &violation.message, (replay, causes)))
             }
         };
         let wall_ms = u64::try_from(wall.as_millis()).unwrap_or(u64::MAX);
-        let mut properties = facts(outcome.digest, outcome.events, outcome.exit(), outcome.details.as_ref());
+        let mut properties = facts(outcome.digest, outcome.events, outcome.exit(), outcome.details());
         properties.extend(problem.is_none().then(|| ("replay", replay.to_owned())));
         Case { seed: outcome.seed, wall_ms, properties, problem }
     }

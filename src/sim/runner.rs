@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use crate::check::Detailed;
+use crate::check::Violation;
 use crate::check::property::Property;
 use crate::outcome::Verdict;
 use crate::outcome::missed::MissedStep;
@@ -55,7 +55,7 @@ pub struct Played {
     /// The violations that cures of its cores have prevented.
     pub prevented: Vec<Prevented>,
     /// The first harmless violation of each kind, in the order of time.
-    pub warnings: Vec<Detailed>,
+    pub warnings: Vec<Violation>,
     pub missed_steps: Vec<MissedStep>,
     /// Empty unless the run was recorded.
     pub timeline: Vec<Entry>,

@@ -71,7 +71,7 @@ fn only_a_recorded_run_asks_for_log_lines_and_only_of_a_core_that_has_them() {
 fn a_core_that_spins_and_logs_is_idle() {
     let outcome = play(r#"["log"]"#, Trace::Recorded, |_, _| logging("again", 0)).outcome;
     assert!(matches!(outcome.verdict, Verdict::Violated(_)));
-    assert_eq!(outcome.details.expect("a violation").kind, "idle_ticks");
+    assert_eq!(outcome.details().expect("a violation").kind, "idle_ticks");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use kraftbed::campaign::{Library, Run};
-use kraftbed::check::{Detailed, Interests, Property, Seen};
+use kraftbed::check::{Interests, Property, Seen, Violation};
 use kraftbed::internal::adapters::run;
 use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::Verdict;
@@ -54,7 +54,7 @@ impl Property for Commits {
         Interests::COMMITTED
     }
 
-    fn observe(&mut self, _: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, _: &Seen<'_>) -> Result<(), Violation> {
         self.0.set(self.0.get() + 1);
         Ok(())
     }

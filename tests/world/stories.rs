@@ -46,7 +46,8 @@ fn is_told_of_a_new_run(name: &str, details: &Details, stored: &str, trace: &[Ev
         Vec::from_iter(stored.split(|letter: char| !letter.is_alphabetic()).filter(|word| !quoted.contains(word)));
     seeds::find(&format!("story of {name}"), 1000, |seed| {
         let outcome = play(&named, seed, Trace::Recorded).outcome;
-        let alike = outcome.details.filter(|new| new.kind == details.kind).ok_or("no failure of this kind")?;
+        let alike =
+            outcome.details().cloned().filter(|new| new.kind == details.kind).ok_or("no failure of this kind")?;
         let told = story(&alike, &outcome.trace).ok_or("no story")?;
         own.iter().find(|word| !told.contains(**word)).map_or(Ok(()), |word| Err(format!("no {word:?} in {told}")))
     })

@@ -146,7 +146,7 @@ impl FindingList {
     pub fn pass_if_uncured(&self, named: &Named, outcome: &mut Outcome) -> bool {
         let is_uncured = self.finding(named, outcome).is_some_and(|(finding, _)| finding.is_cure_unfit);
         if is_uncured {
-            (outcome.verdict, outcome.details) = (Verdict::Passed, None);
+            outcome.verdict = Verdict::Passed;
         }
         is_uncured
     }

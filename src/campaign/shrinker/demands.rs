@@ -10,7 +10,7 @@ use crate::scenario::script::{Condition, LeaderIs};
 
 /// Whether this property is a demand of the scenario.
 pub(crate) fn is_demand(property: &str) -> bool {
-    check::DEMANDS.iter().any(|(name, _)| *name == property)
+    check::OF_SCENARIOS.iter().any(|(name, _)| *name == property)
 }
 
 /// Whether correct code may need the random faults in order to meet the demands.

@@ -185,6 +185,6 @@ const EVENTS_LEAST: u64 = 20_000;
 
 /// Reads a smaller scenario.
 pub(crate) fn read(text: &str) -> Result<Scenario, ScenarioError> {
-    let properties: Vec<&str> = check::all().iter().chain(&check::DEMANDS).map(|(name, _)| *name).collect();
+    let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
     Scenario::parse("the smaller scenario", text, &properties)
 }

@@ -33,7 +33,7 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
         let is_too_long = !finished.decisions.is_empty();
         return if is_too_long { TOO_LONG.to_owned() } else { String::new() };
     }
-    let details = finished.outcome.details.as_ref();
+    let details = finished.outcome.details();
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let (log, mut is_logged) = (core_log::parse(&finished.core_log), false);
@@ -70,7 +70,7 @@ const TOO_LONG: &str = "the run is too long for a story and a page; `kraftbed sh
 /// The name of the first subject of a recorded run's violation.
 pub(crate) fn subject(finished: &Finished, states: &NodeStates) -> Option<String> {
     let past = Past::with_states(&finished.outcome.trace, Some(states).filter(|states| !states.brokers.is_empty())?)?;
-    Focus::of(&past, finished.outcome.details.as_ref()?).named().next().map(|(_, name)| name)
+    Focus::of(&past, finished.outcome.details()?).named().next().map(|(_, name)| name)
 }
 
 /// The description of a known defect in the lists of these cores.
@@ -82,7 +82,7 @@ pub(crate) fn about_defect<'a>(cores: impl IntoIterator<Item = &'a str>, name: &
 fn stack(finished: &Finished, states: &NodeStates) -> String {
     // The story has the stacks of a deadlock.
     let is_told = states.dumps.iter().any(|it| it.dump.reason == Reason::Deadlock);
-    let Some(details) = finished.outcome.details.as_ref().filter(|_| !is_told) else { return String::new() };
+    let Some(details) = finished.outcome.details().filter(|_| !is_told) else { return String::new() };
     let lines = |text: &'_ str| Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned));
     let (heading, lines) = match details.facts.get("panic").and_then(Fact::text).map(lines) {
         Some(lines) if lines.len() > 1 => ("the exception", lines),
@@ -103,7 +103,7 @@ fn stack(finished: &Finished, states: &NodeStates) -> String {
 
 /// The operations that conflict; `None` unless the violation is that conflict, or one of a whole server.
 fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option<String> {
-    let details = finished.outcome.details.as_ref()?;
+    let details = finished.outcome.details()?;
     let is_of_server = check::kinds::servers::has(&details.kind);
     if !is_of_server && !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;

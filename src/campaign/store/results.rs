@@ -239,9 +239,9 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
         core: is_foreign.then(|| plan.all_core_words()),
         digest: Some(Hexadecimal(outcome.digest)),
         events: outcome.events,
-        facts: schema::facts_of(outcome.details.as_ref()),
+        facts: schema::facts_of(outcome.details()),
         faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
-        kind: schema::kind_of(outcome.details.as_ref()),
+        kind: schema::kind_of(outcome.details()),
         known: None,
         kraftbed: build::VERSION.to_owned(),
         leader_changes: Some(outcome.leader_changes),
@@ -327,7 +327,7 @@ fn summary(plan: &Plan, finished: &Finished, states: &NodeStates, real: &RealKey
         Verdict::Passed => "PASSED".to_owned(),
         Verdict::Undecided(why) => plain::line(format_args!("UNDECIDED {why}")),
         Verdict::Violated(violation) => {
-            let rule = kinds::rule_line(violation.property, outcome.details.as_ref());
+            let rule = kinds::rule_line(violation.property, outcome.details());
             format!(
                 "{}\n{rule}\n{}",
                 plain::line(format_args!("FAILED {violation}")),

@@ -16,7 +16,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::Value;
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Interests, Ledger, Violation};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::value;
 use crate::ids::{Offset, ReplicaKey};
@@ -257,7 +257,7 @@ impl BuiltIn for AckedWritesSurvive {
             | Interests::COMMITTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let judged = match seen.observation.what {
             ObservedEvent::Returned {
                 operation: Operation { ask: Invocation::Append { values }, outcome, .. },
@@ -282,7 +282,7 @@ impl BuiltIn for AckedWritesSurvive {
         judged.or_else(|kind| self.violated(seen, kind))
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         self.on_end(end, ledger).or_else(|kind| self.violated_in_the_end(end, None, kind))
     }
 
@@ -302,7 +302,6 @@ const GAP_MAX: usize = 4096;
 mod tests {
     use super::*;
     use crate::check::BatchMark;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, append, batch, mark, settled};
     use crate::ids::Epoch;
     use crate::log::SnapshotId;

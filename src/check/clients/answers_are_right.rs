@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger};
+use crate::check::{BuiltIn, Description, Drill, End, Evidence, Examined, Interests, Ledger, Violation};
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::record::RecordBatch;
 
@@ -48,7 +48,7 @@ impl BuiltIn for AnswersAreRight {
             | Interests::PRODUCER_ID
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::SpotCheck { question, wrong: Some(answer) } => {
                 return self.violated(seen, Kind::SpotCheckFailed { question, answer: answer.to_owned() });
@@ -83,7 +83,7 @@ impl BuiltIn for AnswersAreRight {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         if self.is_calm && !self.is_over && end.settle.is_some() {
             return self.violated_in_the_end(
                 end,

@@ -28,7 +28,7 @@ use crate::check::clients::clients_are_answered::content::Unanswered;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::step::{ClientRequest, Inbound, NEVER, Step, StepInput};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeTime, State, Subject, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Mirror, NodeTime, State, Subject, Violation, of_node};
 use crate::raft::message::Request;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -94,7 +94,7 @@ impl BuiltIn for ClientsAreAnswered {
             | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let (served, now) = (of_node(&mut self.nodes, node), mirror.time.now.monotonic);
@@ -369,9 +369,9 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
+    use crate::check::ClientResponse;
     use crate::check::fixture::{BelowStart, Stage, batch, fetch, mark, step};
     use crate::check::step::{ResponseFrame, Step};
-    use crate::check::{ClientResponse, Violation};
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::record::{BatchBuilder, ProducerStamp};
     use crate::time::Timestamp;

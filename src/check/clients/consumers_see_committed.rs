@@ -17,7 +17,7 @@ use bytes::Bytes;
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BatchMark, BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 use crate::history::value;
 use crate::ids::Offset;
 use crate::record::RecordBatch;
@@ -116,7 +116,7 @@ impl BuiltIn for ConsumersSeeCommitted {
         Interests::CONSUMED | Interests::TOLD_LISTENER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let judged = match seen.observation.what {
             ObservedEvent::Consumed { .. } if seen.allows(Allowance::RebuiltBatches) => Ok(()),
             ObservedEvent::Consumed { from, batches, high_watermark } => {
@@ -156,7 +156,6 @@ const NO_OP: &[u8] = &[0];
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, batch};
 

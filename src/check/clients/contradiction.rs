@@ -1,7 +1,7 @@
 //! Contradictory answers to clients as violations. Their kinds and sentences are those of [`crate::history::engine`].
 
+use crate::check::Violation;
 use crate::check::facts::Details;
-use crate::check::{Detailed, Violation};
 use crate::history::engine::log;
 use crate::time::Instant;
 
@@ -20,9 +20,9 @@ pub struct Contradiction {
 
 impl Contradiction {
     /// The violation of a property by it, which is found when a run ends.
-    pub fn violation(self, property: &'static str, at: Instant) -> Detailed {
+    pub fn violation(self, property: &'static str, at: Instant) -> Violation {
         let details = Some(self.details());
-        Detailed { violation: Violation { property, message: self.sentence, at, node: None }, details }
+        Violation { property, message: self.sentence, at, node: None, details }
     }
 
     /// The same as data.

@@ -15,7 +15,7 @@
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::step::Inbound;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub struct HonestClientsAreServed {
@@ -35,7 +35,7 @@ impl BuiltIn for HonestClientsAreServed {
         Interests::REFUSED_UNFAIRLY | Interests::RETURNED | Interests::INBOUND
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::RefusedUnfairly { client, error } => {
                 self.violated(seen, Kind::RefusedUnfairly { client, error: error.to_owned() })

@@ -19,7 +19,7 @@ use litemap::LiteMap;
 use crate::check::clients::contradiction::Contradiction;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, Subject};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Interests, Ledger, Subject, Violation};
 use crate::history::engine::Budget;
 use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
 use crate::history::engine::precedence::Precedence;
@@ -173,7 +173,7 @@ impl KvLinearizable {
         }
     }
 
-    fn judge(&mut self, end: &End<'_>, committed: Offset) -> Result<(), Detailed> {
+    fn judge(&mut self, end: &End<'_>, committed: Offset) -> Result<(), Violation> {
         let is_open_get = |entry: &usize| self.history.entries[*entry].action == Action::Read;
         self.silent.extend(self.running.values().filter(|entry| is_open_get(entry)));
         self.silent.sort();
@@ -222,7 +222,7 @@ impl KvLinearizable {
 
     /// Decides about a key without the order of commits. `misfit` is an operation that contradicts that order; `None` if the
     /// order is incomplete.
-    fn decide(&mut self, end: &End<'_>, parts: &[Part], index: usize, misfit: Option<Entry>) -> Result<(), Detailed> {
+    fn decide(&mut self, end: &End<'_>, parts: &[Part], index: usize, misfit: Option<Entry>) -> Result<(), Violation> {
         let (history, part) = (&self.history, &parts[index]);
         let key = |part: &Part| history.keys.text(part.key.0).to_owned();
         match (decide(history, part, &BUDGET).verdict, misfit) {
@@ -275,7 +275,7 @@ impl BuiltIn for KvLinearizable {
         Interests::INVOKED | Interests::RETURNED | Interests::APPLIED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let at = seen.observation.at;
         match seen.observation.what {
             ObservedEvent::Invoked { index, operation } => self.on_invoked(at, index, operation),
@@ -286,7 +286,7 @@ impl BuiltIn for KvLinearizable {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         self.judge(end, ledger.committed_end())
     }
 
@@ -309,7 +309,6 @@ const BUDGET: Budget<'static> = Budget { steps_max: 20_000_000, bytes_max: 256 <
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, mark, tail};
     use crate::history::{ClientId, Completion, key};

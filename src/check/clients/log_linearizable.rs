@@ -8,7 +8,7 @@
 //! Kafka-like logs.
 
 use crate::check::clients::contradiction::Contradiction;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Ledger, Subject};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Ledger, Subject, Violation};
 use crate::history::engine::finished;
 use crate::history::{Model, Outcome};
 
@@ -28,7 +28,7 @@ impl BuiltIn for LogLinearizable {
         ..Description::SAFETY
     };
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         let is_answered = |outcome: &Outcome| matches!(outcome, Outcome::Ok(_));
         let answered = end.history.iter().filter(|operation| operation.ask.is_on_log());
         self.answers += answered.filter(|operation| is_answered(&operation.outcome)).count() as u64;
@@ -44,7 +44,6 @@ impl BuiltIn for LogLinearizable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, append, tail};
     use crate::history::{Completion, Invocation, Operation};
     use crate::time::Instant;

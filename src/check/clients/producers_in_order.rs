@@ -11,7 +11,7 @@
 //! Source: KIP-98 (sequence numbers); Jepsen's "nonmonotonic send" of Kafka-like logs; [`crate::history::engine::producer`].
 
 use crate::check::clients::contradiction::Contradiction;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Ledger, Subject};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Ledger, Subject, Violation};
 use crate::history::engine::{finished, producer};
 use crate::history::{Invocation, Model, Operation, Outcome};
 
@@ -31,7 +31,7 @@ impl BuiltIn for ProducersInOrder {
         ..Description::SAFETY
     };
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         let is_acked = |of: &&Operation| matches!((&of.ask, &of.outcome), (Invocation::Append { .. }, Outcome::Ok(_)));
         self.acked += end.history.iter().filter(is_acked).count() as u64;
         if producer::check(end.history).is_ok() {
@@ -50,7 +50,6 @@ impl BuiltIn for ProducersInOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, append};
     use crate::history::Completion;
     use crate::time::Instant;

@@ -12,7 +12,7 @@ use crate::check::allowances::Allowance;
 use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Subject};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Subject, Violation};
 use crate::ids::ReplicaKey;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
@@ -42,7 +42,7 @@ impl BuiltIn for ReadsAreConfirmed {
         Interests::READ | Interests::DELIVERED | Interests::VOTERS | Interests::ELECTION
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { at, what, .. } = *seen.observation;
         if let ObservedEvent::ReadArrived = what {
             self.awaited = Some(at);
@@ -80,7 +80,6 @@ fn confirmed_until(seen: &Seen<'_>) -> Option<Instant> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::core_step::Promises;
     use crate::check::deliveries::{Content, Delivery};
     use crate::check::fixture::{Stage, key};

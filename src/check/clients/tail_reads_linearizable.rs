@@ -14,7 +14,7 @@ use litemap::LiteMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::own_request::OwnRequestEnd;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Ledger, Violation};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::ids::Offset;
 
@@ -88,7 +88,7 @@ impl BuiltIn for TailReadsLinearizable {
         Interests::INVOKED | Interests::RETURNED | Interests::OWN_REQUEST
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Invoked { index, .. } => {
                 self.running.insert(index, self.floor);
@@ -116,7 +116,6 @@ impl BuiltIn for TailReadsLinearizable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, append, mark, tail};
     use crate::history::{Completion, Operation, Outcome};

@@ -14,7 +14,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Damage, Description, Evidence, Interests, Violation};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 
@@ -84,7 +84,7 @@ impl BuiltIn for EpochsAndVotesMoveForward {
         Interests::ELECTION | Interests::QUORUM_STATE | Interests::STARTED | Interests::CORE_STEP
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         if let ObservedEvent::CoreStep(step) = seen.observation.what {

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Ledger, Violation};
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
 use crate::record::{ControlRecord, RecordBatch};
@@ -75,7 +75,7 @@ impl BuiltIn for LeaderChangeIsTrue {
         Interests::ELECTION | Interests::APPLIED | Interests::TOLD_LISTENER | Interests::TOLD_VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let applied = match seen.observation.what {
             ObservedEvent::Applied { batches, .. } => Some(batches),
             ObservedEvent::AppliedUpTo { .. } => return Ok(()),
@@ -110,7 +110,6 @@ impl BuiltIn for LeaderChangeIsTrue {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, vote};
     use crate::ids::Offset;
     use crate::raft::message::ResponseBody;

@@ -11,7 +11,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::node_voters::joint_nodes;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 
@@ -35,7 +35,7 @@ impl BuiltIn for LeadersAreElected {
         Interests::ELECTION
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let (ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. }) = seen.observation.what else {
             return Ok(());

@@ -7,7 +7,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::raft::message::{ErrorCode, Request};
 
 #[derive(Debug, Default)]
@@ -27,7 +27,7 @@ impl BuiltIn for LeadersAreHeeded {
         Interests::ELECTION_MESSAGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Answered { request, response } = seen.observation.what else { return Ok(()) };
         let (epoch, leader) = match request {
             Request::BeginQuorumEpoch(begin) => (begin.epoch, begin.leader),
@@ -53,7 +53,6 @@ impl BuiltIn for LeadersAreHeeded {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, begin};
     use crate::raft::message::ResponseBody;
     use crate::raft::view::RoleKind;

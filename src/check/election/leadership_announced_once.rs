@@ -18,7 +18,7 @@ use std::collections::BTreeMap;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation, of_node};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -111,7 +111,7 @@ impl BuiltIn for LeadershipAnnouncedOnce {
         Interests::NOTED | Interests::TOLD_LISTENER | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         match seen.observation.what {
             ObservedEvent::ToldApplied { end, .. } => of_node(&mut self.listeners, node).applied = end,

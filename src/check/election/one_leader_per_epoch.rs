@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation, of_node};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
@@ -42,7 +42,7 @@ struct Claim {
 }
 
 impl OneLeaderPerEpoch {
-    fn claim(&mut self, seen: &Seen<'_>, epoch: Epoch, leader: Option<ReplicaId>) -> Result<(), Detailed> {
+    fn claim(&mut self, seen: &Seen<'_>, epoch: Epoch, leader: Option<ReplicaId>) -> Result<(), Violation> {
         let Some(leader) = leader else { return Ok(()) };
         if self.latest == Some((epoch, leader)) {
             return Ok(());
@@ -94,7 +94,7 @@ impl BuiltIn for OneLeaderPerEpoch {
         Interests::ELECTION | Interests::QUORUM_STATE | Interests::ELECTION_MESSAGE | Interests::ANSWERED | appends
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Answered { response, .. } => return self.claim(seen, response.epoch, response.leader),
             ObservedEvent::AnsweredFetchSnapshot { response, .. } => {

@@ -19,7 +19,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Mirror, Violation};
 use crate::ids::{Epoch, ReplicaId};
 use crate::log::Recovered;
 use crate::raft::view::{RoleKind, View};
@@ -111,7 +111,7 @@ impl BuiltIn for RestartsKeepRoles {
         Interests::STARTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Started { view, recovered } = seen.observation.what else { return Ok(()) };
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let voters = mirror.voters();
@@ -136,7 +136,6 @@ impl BuiltIn for RestartsKeepRoles {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
 
     /// Node 1 starts as `role` of epoch 4, and its file says so much.

@@ -11,7 +11,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, State};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Mirror, State, Violation};
 use crate::raft::message::ResponseBody;
 use crate::raft::view::{RoleKind, View};
 
@@ -66,7 +66,7 @@ impl BuiltIn for RolesAreValid {
         Interests::ELECTION | Interests::ELECTION_MESSAGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let judged = match seen.observation.what {
             ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => role_is_valid(seen, view),
             ObservedEvent::Answered { response, .. } if response.body == (ResponseBody::Vote { granted: true }) => {

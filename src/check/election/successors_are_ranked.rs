@@ -14,7 +14,7 @@ use litemap::LiteMap;
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{EndQuorumEpochRequest, ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
 use crate::raft::voters::VoterSet;
@@ -130,7 +130,7 @@ impl BuiltIn for SuccessorsAreRanked {
         Interests::ASKED | Interests::ANSWERED | Interests::DELIVERED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Asked { request: Request::Fetch(fetch) } => self.on_fetch(fetch),
             ObservedEvent::Delivered(delivery) => self.on_arrival(delivery),

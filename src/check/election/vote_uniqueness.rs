@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Damage, Description, Evidence, Interests, Violation};
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody, VoteRequest};
 
@@ -24,7 +24,7 @@ pub struct VoteUniqueness {
 }
 
 impl VoteUniqueness {
-    fn cast(&mut self, seen: &Seen<'_>, vote: &VoteRequest, candidate: ReplicaId) -> Result<(), Detailed> {
+    fn cast(&mut self, seen: &Seen<'_>, vote: &VoteRequest, candidate: ReplicaId) -> Result<(), Violation> {
         self.cast += 1;
         let node = seen.observation.node;
         let (epoch, own) = (vote.epoch, seen.state().map(|state| state.key));
@@ -61,7 +61,7 @@ impl BuiltIn for VoteUniqueness {
         Interests::ELECTION_MESSAGE | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { node, disks, what, .. } = *seen.observation;
         match what {
             ObservedEvent::Down { .. } if disks.of(node).is_some_and(|disk| disk.damage == Damage::Wiped) => {

@@ -22,7 +22,7 @@ use std::collections::BTreeSet;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::step::Outbound;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, MarkLog, of_node};
+use crate::check::{BuiltIn, Damage, Description, Evidence, Interests, MarkLog, Violation, of_node};
 use crate::ids::{Epoch, ReplicaKey};
 use crate::log::Recovered;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
@@ -106,7 +106,7 @@ impl VotesAreEarnedBack {
     }
 
     /// A voter without a quorum-state asks the other voters, and then raises its marker.
-    fn on_start(&mut self, seen: &Seen<'_>, recovered: &Recovered) -> Result<(), Detailed> {
+    fn on_start(&mut self, seen: &Seen<'_>, recovered: &Recovered) -> Result<(), Violation> {
         self.voter(seen.observation.node).inquiry = Default::default();
         let least = self.voter(seen.observation.node).lost.as_ref().map(|lost| lost.marker_least);
         match (recovered.recovering.filter(|_| recovered.quorum.is_some()), least) {
@@ -131,7 +131,7 @@ impl VotesAreEarnedBack {
         }
     }
 
-    fn on_note(&mut self, seen: &Seen<'_>, note: &Note) -> Result<(), Detailed> {
+    fn on_note(&mut self, seen: &Seen<'_>, note: &Note) -> Result<(), Violation> {
         let marker_epoch = match *note {
             Note::Recovering { above } => above,
             Note::NewVoter => Epoch::ZERO,
@@ -148,7 +148,7 @@ impl VotesAreEarnedBack {
         }
     }
 
-    fn on_vote(&mut self, seen: &Seen<'_>, epoch: Epoch) -> Result<(), Detailed> {
+    fn on_vote(&mut self, seen: &Seen<'_>, epoch: Epoch) -> Result<(), Violation> {
         let node = seen.observation.node;
         self.judged += 1;
         let Some(lost) = self.voter(node).lost.take() else { return Ok(()) };
@@ -191,7 +191,7 @@ impl BuiltIn for VotesAreEarnedBack {
             | Interests::OUTBOUND
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Down { .. } => self.on_down(seen),
             ObservedEvent::Stepped { .. } => self.on_look(seen),
@@ -226,7 +226,6 @@ impl BuiltIn for VotesAreEarnedBack {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, fetch, mark, vote};
     use crate::raft::message::Response;
 

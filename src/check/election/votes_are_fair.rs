@@ -25,7 +25,7 @@ use litemap::LiteMap;
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, State};
+use crate::check::{BuiltIn, Description, Evidence, Interests, State, Violation};
 use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::note::SnapshotNote;
@@ -74,7 +74,7 @@ impl BuiltIn for VotesAreFair {
         Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED | Interests::SNAPSHOT_NOTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         if let Some(state) = seen.state().filter(|state| state.withholds_vote) {
             self.withheld.insert(node, state.epoch);
@@ -166,7 +166,6 @@ fn is_free_for(seen: &Seen<'_>, voter: &State, asked: &VoteRequest) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, end, key, keyed, mark, vote};
 
     /// Node 1 is unattached in epoch 4, and its log ends at 3 in epoch 2.

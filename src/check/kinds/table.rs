@@ -4,9 +4,9 @@ use std::any::Any;
 use std::fmt;
 use std::time::Duration;
 
+use crate::check::Violation;
 use crate::check::event::Observation;
 use crate::check::facts::{Details, Fact, Facts, Known};
-use crate::check::{Detailed, Violation};
 use crate::history::value;
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
@@ -21,11 +21,11 @@ pub(crate) trait ViolationKind {
     fn sentence(&self, node: usize) -> String;
 
     /// The violation of a property by this.
-    fn violation(&self, property: &'static str, at: Instant, node: Option<usize>) -> Detailed {
+    fn violation(&self, property: &'static str, at: Instant, node: Option<usize>) -> Violation {
         let facts = self.facts().with("node", node.known());
         let message = self.sentence(node.unwrap_or(Observation::NO_NODE));
         let details = Some(Details { kind: self.word().to_owned(), facts });
-        Detailed { violation: Violation { property, message, at, node }, details }
+        Violation { property, message, at, node, details }
     }
 }
 

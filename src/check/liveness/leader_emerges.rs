@@ -9,7 +9,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
+use crate::check::{BuiltIn, Description, End, Evidence, Interests, Ledger, Violation};
 use crate::ids::Epoch;
 use crate::raft::view::{RoleKind, View};
 use crate::time::Instant;
@@ -36,7 +36,7 @@ impl BuiltIn for LeaderEmerges {
         Interests::ELECTION | Interests::CALM
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         // Leaders after the calm are the result of the judge's drills.
         if let ObservedEvent::Calm = seen.observation.what {
             self.is_over = true;
@@ -59,7 +59,7 @@ impl BuiltIn for LeaderEmerges {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         let Some(settle) = end.settle else { return Ok(()) };
         self.judged += 1;
         let Some(leader) = end.leader() else {
@@ -91,7 +91,7 @@ impl BuiltIn for LeaderEmerges {
 }
 
 /// In a quiet cluster, each node that names another one as its leader is a follower.
-fn roles_are_settled(seen: &Seen<'_>) -> Result<(), Detailed> {
+fn roles_are_settled(seen: &Seen<'_>) -> Result<(), Violation> {
     for (node, mirror) in seen.ledger.nodes().iter().enumerate().filter(|_| seen.ledger.is_shown(Evidence::LEADER)) {
         let Some(state) = mirror.state.filter(|state| state.role != RoleKind::Follower) else { continue };
         let Some(leader_node) = state.leader.filter(|leader| *leader != state.key.id) else { continue };

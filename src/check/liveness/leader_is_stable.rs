@@ -7,7 +7,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub struct LeaderIsStable {
@@ -27,7 +27,7 @@ impl BuiltIn for LeaderIsStable {
         Interests::CALM | Interests::DRILLED | Interests::HANDED_OVER | Interests::ELECTION | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Calm => {
                 self.is_calm = true;

@@ -6,7 +6,7 @@
 
 use crate::check::event::{ObservedEvent, OutageEnd, Seen};
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct MajorityGoesOn {
@@ -27,7 +27,7 @@ impl BuiltIn for MajorityGoesOn {
         Interests::OUTAGE_ENDED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::OutageEnded(outage) = seen.observation.what else { return Ok(()) };
         self.outages += 1;
         let OutageEnd { fault, waited, leader, goal, is_behind } = outage.clone();

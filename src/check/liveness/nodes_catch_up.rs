@@ -6,7 +6,7 @@
 //! Source: Raft §5.3 (followers eventually store all entries).
 
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Ledger};
+use crate::check::{BuiltIn, Description, End, Evidence, Ledger, Violation};
 
 #[derive(Debug, Default)]
 pub struct NodesCatchUp {
@@ -23,7 +23,7 @@ impl BuiltIn for NodesCatchUp {
         ..Description::LIVENESS
     };
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         let (Some(_), Some(leader)) = (end.settle, end.leader()) else { return Ok(()) };
         let owed = leader.log_end;
         if let Some(node) = end.views.iter().position(Option::is_none) {

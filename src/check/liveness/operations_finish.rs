@@ -11,7 +11,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
 use crate::check::own_request::OwnRequestEnd;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, of_node};
+use crate::check::{BuiltIn, Description, End, Evidence, Interests, Ledger, Violation, of_node};
 
 use reads::OpenReads;
 
@@ -34,7 +34,7 @@ impl BuiltIn for OperationsFinish {
         Interests::CORE_STEP | Interests::READ | Interests::READ_REFUSED | Interests::OWN_REQUEST
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let ObservedEvent::OwnRequestEnded(end) = seen.observation.what {
             return breach_of_calm(end).map_or(Ok(()), |kind| self.violated(seen, kind));
         }
@@ -48,7 +48,7 @@ impl BuiltIn for OperationsFinish {
         Self::warn(seen, reason, kind).or_else(|kind| self.violated(seen, kind))
     }
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         let Some(settle) = end.settle else { return Ok(()) };
         self.judged += 1;
         if end.unfinished == 0 {
@@ -76,7 +76,6 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::check::Violation;
     use crate::check::core_step::{CoreStep, Promises};
     use crate::check::deliveries::Content;
     use crate::check::event::ObservedEvent;

@@ -4,7 +4,7 @@
 //! never fails has a broken judge, campaign or exit code.
 
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, ExercisedBy, Ledger};
+use crate::check::{BuiltIn, Description, End, ExercisedBy, Ledger, Violation};
 
 /// The canary's part in this run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,7 +38,7 @@ impl BuiltIn for CanaryProperty {
         ..Description::SAFETY
     };
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         self.ends += u64::from(self.canary == Canary::Sings);
         match self.canary {
             Canary::Silent => Ok(()),
@@ -59,6 +59,6 @@ mod tests {
     fn sings_only_when_told() {
         let finish = |canary| CanaryProperty::new(canary).finish(&End::default(), &Ledger::default());
         assert_eq!(finish(Canary::Silent), Ok(()));
-        assert_eq!(finish(Canary::Sings).unwrap_err().violation.property, "canary");
+        assert_eq!(finish(Canary::Sings).unwrap_err().property, "canary");
     }
 }

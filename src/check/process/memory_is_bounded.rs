@@ -9,7 +9,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
+use crate::check::{BuiltIn, Description, End, Evidence, Interests, Ledger, Violation};
 
 #[derive(Debug, Default)]
 pub struct MemoryIsBounded {
@@ -30,7 +30,7 @@ impl BuiltIn for MemoryIsBounded {
         Interests::MEMORY
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Memory { structure, size, allowed } if size > allowed => {
                 self.violated(seen, Kind::StructureTooLarge { structure, size, allowed })
@@ -39,7 +39,7 @@ impl BuiltIn for MemoryIsBounded {
         }
     }
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         for (node, effort) in end.efforts.iter().enumerate() {
             self.judged += 1;
             let (bytes, allowed) = (effort.unflushed_bytes_most, effort.unflushed_bytes_allowed);

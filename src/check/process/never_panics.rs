@@ -7,7 +7,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::before_numbers;
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Interests};
+use crate::check::{BuiltIn, Description, Interests, Violation};
 
 /// The name of this property.
 pub(crate) const NEVER_PANICS: &str = "never_panics";
@@ -28,7 +28,7 @@ impl BuiltIn for NeverPanics {
         Interests::STARTED | Interests::PANICKED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Panicked { message } = seen.observation.what else {
             self.starts += 1;
             return Ok(());

@@ -6,7 +6,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Interests, Ledger};
+use crate::check::{BuiltIn, Description, End, Interests, Ledger, Violation};
 
 /// More steps than this within a second of true time are a loop, unless clients cause them, or nodes that copy the log: the
 /// busiest honest node of a scenario takes a tenth.
@@ -39,7 +39,7 @@ impl BuiltIn for NoBusyLoop {
         Interests::INVOKED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Invoked { operation, .. } = seen.observation.what else { return Ok(()) };
         let second = operation.invoked.0 / 1_000_000_000;
         self.invoked = (second, if second == self.invoked.0 { self.invoked.1 + 1 } else { 1 });
@@ -47,7 +47,7 @@ impl BuiltIn for NoBusyLoop {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         // Clients cause steps, and so do nodes that copy the whole log within a second. Without latency, they can.
         let work = self.invoked_max + ledger.committed().len() as u64;
         for (node, effort) in end.efforts.iter().enumerate() {

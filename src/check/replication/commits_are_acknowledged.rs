@@ -13,7 +13,7 @@ use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
 use crate::check::kinds::voters::nodes;
 use crate::check::node_voters::joint_nodes;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Subject};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Subject, Violation};
 use crate::ids::ReplicaKey;
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
@@ -37,7 +37,7 @@ impl BuiltIn for CommitsAreAcknowledged {
         Interests::COMMITTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let (Some(mirror), Some(state), Some(last)) =
             (seen.ledger.node(node), seen.state(), seen.ledger.freshly_committed().last())
@@ -78,7 +78,6 @@ impl BuiltIn for CommitsAreAcknowledged {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::deliveries::Content;
     use crate::check::fixture::{Stage, mark};
     use crate::ids::Offset;

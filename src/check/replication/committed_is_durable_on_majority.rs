@@ -12,7 +12,7 @@
 use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
 use crate::check::node_voters::joint_nodes;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BatchMark, BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::ReplicaKey;
 use crate::raft::voters::VoterSet;
 
@@ -34,7 +34,7 @@ impl BuiltIn for CommittedIsDurableOnMajority {
         Interests::COMMITTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let Some(to) = seen.ledger.unbacked() {
             let next_offset = seen.ledger.committed_end();
             return self.violated(seen, Kind::CommittedWithoutRecords { high_watermark_offset: to, next_offset });

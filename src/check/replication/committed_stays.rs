@@ -16,7 +16,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, Interests, Ledger, Mirror};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, Evidence, Interests, Ledger, Mirror, Violation};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
 
@@ -40,7 +40,7 @@ struct Verified {
 
 impl CommittedStays {
     /// State check: the node's files agree with C as far as its high watermark vouches for them.
-    fn agree(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn agree(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let verified = &mut self.verified[node];
@@ -71,7 +71,7 @@ impl CommittedStays {
     }
 
     /// Delta check: nothing of C leaves a node's files.
-    fn nothing_removed(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn nothing_removed(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { node, disks, what, .. } = *seen.observation;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         self.verified[node].batches = self.verified[node].batches.min(mirror.kept);
@@ -101,7 +101,7 @@ impl CommittedStays {
     }
 
     /// Delta check: a new leader has all of C.
-    fn leader_is_complete(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn leader_is_complete(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state.filter(|state| state.role == RoleKind::Leader) else {
@@ -124,14 +124,14 @@ impl CommittedStays {
     }
 
     /// Delta check: a record that an older epoch commits late is in the newest leader's log all the same.
-    fn late_commits_are_led(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn late_commits_are_led(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Some((leader, epoch)) = self.leader else { return Ok(()) };
         let Some(mirror) = seen.ledger.node(leader).filter(|mirror| mirror.state.is_some()) else { return Ok(()) };
         let owed = first_missing(seen.ledger, mirror, epoch, seen.ledger.committed_before());
         owed.map_or(Ok(()), |mark| self.lacks(seen, leader, epoch, &mark))
     }
 
-    fn lacks(&self, seen: &Seen<'_>, leader: usize, epoch: Epoch, mark: &BatchMark) -> Result<(), Detailed> {
+    fn lacks(&self, seen: &Seen<'_>, leader: usize, epoch: Epoch, mark: &BatchMark) -> Result<(), Violation> {
         let (offset, record_epoch) = (mark.base, mark.epoch);
         self.violated(seen, Kind::LeaderLacksCommitted { leader_node: leader, epoch, offset, record_epoch })
     }
@@ -165,7 +165,7 @@ impl BuiltIn for CommittedStays {
             | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let ObservedEvent::SnapshotStored { id, .. } = seen.observation.what {
             self.snapshot_ends.insert(seen.observation.node, id.end);
             return Ok(());

@@ -12,7 +12,7 @@ use crate::check::allowances::Allowance;
 use crate::check::deliveries::{Content, Delivery, Entries};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, MarkLog, Subject, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, MarkLog, Subject, Violation, of_node};
 use crate::ids::{Epoch, Offset};
 use crate::raft::note::SnapshotNote;
 use crate::raft::view::RoleKind;
@@ -62,7 +62,7 @@ impl BuiltIn for FollowersRelyOnLeader {
             | Interests::SNAPSHOT_STORED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let committed = of_node(&mut self.commits, node);
         let found = match seen.observation.what {
@@ -181,7 +181,6 @@ fn epoch_before(log: &MarkLog, end: Offset) -> Option<Epoch> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::core_step::Promises;
     use crate::check::fixture::{Stage, mark};
 

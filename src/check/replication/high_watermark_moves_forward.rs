@@ -9,7 +9,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::Offset;
 use crate::raft::message::{Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::Note;
@@ -24,7 +24,7 @@ pub struct HighWatermarkMovesForward {
 }
 
 impl HighWatermarkMovesForward {
-    fn on_look(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn on_look(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         if self.reached.len() <= node {
             self.reached.resize(node + 1, Offset::ZERO);
@@ -60,7 +60,7 @@ impl HighWatermarkMovesForward {
         }
     }
 
-    fn was_led(&self, seen: &Seen<'_>, to: Offset) -> Result<(), Detailed> {
+    fn was_led(&self, seen: &Seen<'_>, to: Offset) -> Result<(), Violation> {
         let kind = Kind::HighWatermarkPastLeaders { high_watermark_offset: to, leaders_offset: self.led };
         if to > self.led { self.violated(seen, kind) } else { Ok(()) }
     }
@@ -108,7 +108,7 @@ impl BuiltIn for HighWatermarkMovesForward {
         looks | Interests::ASKED | Interests::ANSWERED | Interests::NOTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Asked { .. } | ObservedEvent::Answered { .. } => {
                 said(seen.observation).map_or(Ok(()), |to| self.was_led(seen, to))
@@ -133,7 +133,6 @@ impl BuiltIn for HighWatermarkMovesForward {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, mark};
     use crate::ids::Epoch;
 

@@ -9,7 +9,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::ReplicaKey;
 use crate::raft::view::RoleKind;
 
@@ -30,7 +30,7 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         Interests::HIGH_WATERMARK
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state.filter(|state| state.role == RoleKind::Leader) else { return Ok(()) };

@@ -13,7 +13,7 @@
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::step::StepInput;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, State, Subject, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Mirror, State, Subject, Violation, of_node};
 use crate::ids::Offset;
 use crate::raft::message::{FetchRequest, Request};
 use crate::raft::view::{Progress, RoleKind};
@@ -59,7 +59,7 @@ impl BuiltIn for LeadersCountFetches {
         Interests::STEP | Interests::ELECTION | Interests::PROGRESS | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state.as_ref().filter(|state| state.role == RoleKind::Leader) else { return Ok(()) };

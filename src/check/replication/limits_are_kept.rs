@@ -11,7 +11,7 @@ use litemap::LiteMap;
 use crate::check::deliveries::{Content, Entries};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Mirror, Violation};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 
 #[derive(Debug, Default)]
@@ -38,7 +38,7 @@ impl BuiltIn for LimitsAreKept {
         Interests::REPLICATES | Interests::DELIVERED | Interests::STARTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         match seen.observation.what {
             ObservedEvent::SendsAppend { follower, epoch, entries } => {
@@ -89,7 +89,6 @@ impl LimitsAreKept {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::core_step::{Limits, Promises};
     use crate::check::fixture::Stage;
 

@@ -9,7 +9,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
+use crate::check::{BatchMark, BuiltIn, Description, Evidence, Interests, Mirror, Violation};
 
 #[derive(Debug, Default)]
 pub struct LogIsContiguous {
@@ -62,7 +62,7 @@ impl BuiltIn for LogIsContiguous {
         Interests::LOG | Interests::CURSORS | Interests::HOLE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let ObservedEvent::Hole { end, next } = seen.observation.what {
             return self.violated(seen, Kind::SegmentsWithHole { end_offset: end, next_offset: next });
         }
@@ -86,7 +86,6 @@ impl BuiltIn for LogIsContiguous {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, mark};
 
     fn look(marks: &[BatchMark]) -> Result<(), Violation> {

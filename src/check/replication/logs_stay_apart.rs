@@ -7,7 +7,7 @@ use std::cmp::Ordering;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct LogsStayApart {
@@ -29,7 +29,7 @@ impl BuiltIn for LogsStayApart {
         Interests::DAMAGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::OtherLog { first_end, end, high_watermark } = seen.observation.what else { return Ok(()) };
         self.steps += 1;
         match end.cmp(&first_end) {

@@ -13,7 +13,7 @@ use litemap::LiteMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
+use crate::check::{BatchMark, BuiltIn, Description, End, Evidence, Interests, Ledger, Violation};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::View;
 use crate::record::RecordBatch;
@@ -135,7 +135,7 @@ impl BuiltIn for MachinesAgree {
         Interests::APPLIED | Interests::STARTED | Interests::RESTORED | Interests::DIGEST
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         if self.next.len() <= node {
             self.next.resize(node + 1, Offset::ZERO);
@@ -181,7 +181,7 @@ impl BuiltIn for MachinesAgree {
     /// When the faults are over, every machine has been given what its node knows to be committed, unless the node still
     /// reads a long log from its disk. Another core's machine may lag, and the core need not report it. Such nodes do not
     /// show the epoch of their last record.
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         if end.settle.is_none() {
             return Ok(());
         }
@@ -213,7 +213,6 @@ const BELOW_BITS: u32 = 9;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, batch, settled};
 
     fn committed() -> (Stage, Vec<RecordBatch>) {

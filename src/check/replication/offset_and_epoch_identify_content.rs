@@ -14,7 +14,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Ledger, MarkLog};
+use crate::check::{BatchMark, BuiltIn, Description, Evidence, Interests, Ledger, MarkLog, Violation};
 use crate::ids::{Epoch, Offset};
 
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ struct Written {
 }
 
 impl OffsetAndEpochIdentifyContent {
-    fn check(&mut self, seen: &Seen<'_>, mark: BatchMark, before: Option<BatchMark>) -> Result<(), Detailed> {
+    fn check(&mut self, seen: &Seen<'_>, mark: BatchMark, before: Option<BatchMark>) -> Result<(), Violation> {
         let by = seen.observation.node;
         let before = before.map(|mark| (mark.base, mark.epoch));
         let key = (mark.base, mark.epoch);
@@ -125,7 +125,7 @@ impl BuiltIn for OffsetAndEpochIdentifyContent {
         Interests::LOG
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let mut before = mirror.kept.checked_sub(1).map(|index| mirror.log[index]);
         for mark in mirror.added().copied() {

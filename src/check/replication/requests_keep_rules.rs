@@ -19,7 +19,7 @@ use litemap::LiteMap;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::step::Outbound;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::SnapshotNote;
@@ -78,7 +78,7 @@ impl BuiltIn for RequestsKeepRules {
             | Interests::CHANGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { node, what, .. } = *seen.observation;
         match what {
             ObservedEvent::Outbound { connection, what } => {
@@ -220,7 +220,6 @@ const HASTY_MAX: u64 = 9;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, begin, fetch, key, keyed, vote};
     use crate::check::step::{SnapshotAnswer, SnapshotFetch};
     use crate::ids::{Epoch, Offset};

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::history::key::{Held, word};
 use crate::history::operation::Operation;
 
@@ -52,7 +52,7 @@ impl BuiltIn for AckedPutsSurvive {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, history } = seen.observation.what else { return Ok(()) };
         let ServerEvent::LastValues { key, found, .. } = *event else { return Ok(()) };
         if self.keys == 0 {

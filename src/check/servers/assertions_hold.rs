@@ -7,7 +7,7 @@
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, ExercisedBy, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct AssertionsHold {
@@ -26,7 +26,7 @@ impl BuiltIn for AssertionsHold {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         match *event {
             ServerEvent::AssertionHeld { count } => self.held += count,

@@ -7,7 +7,7 @@
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Interests};
+use crate::check::{BuiltIn, Description, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct ClusterServes {
@@ -26,7 +26,7 @@ impl BuiltIn for ClusterServes {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         self.served += u64::from(matches!(event, ServerEvent::Served));
         let ServerEvent::NotServed { request, waited, error } = *event else { return Ok(()) };

@@ -8,7 +8,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::before_numbers;
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Interests};
+use crate::check::{BuiltIn, Description, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct NodesStartAgain {
@@ -27,7 +27,7 @@ impl BuiltIn for NodesStartAgain {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         self.starts += u64::from(matches!(event, ServerEvent::Ready));
         let ServerEvent::NotReady { waited, error } = *event else { return Ok(()) };

@@ -8,7 +8,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::history::key::{Held, word};
 
 #[derive(Debug, Default)]
@@ -28,7 +28,7 @@ impl BuiltIn for ReplicasAgree {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, history } = seen.observation.what else { return Ok(()) };
         let ServerEvent::LastValues { key, found, waited } = *event else { return Ok(()) };
         self.compared += u64::from(found.len() > 1);

@@ -8,7 +8,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Known;
 use crate::check::kinds::topics::UNPROTECTED_LOSS;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Details, Evidence, ExercisedBy, Facts, Interests, Violation};
+use crate::check::{BuiltIn, Description, Details, Evidence, ExercisedBy, Facts, Interests, Violation};
 use crate::history::topics::Anomaly;
 
 #[derive(Debug, Default)]
@@ -30,16 +30,18 @@ impl BuiltIn for TopicsKeepPromises {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         self.reads += u64::from(matches!(event, ServerEvent::TopicRead));
         let ServerEvent::TopicAnomaly(Anomaly { kind, message, operations, excuse, .. }) = *event else {
             return Ok(());
         };
-        let found = |message, details| {
-            let violation =
-                Violation { property: Self::DESCRIPTION.name, message, at: seen.observation.at, node: None };
-            Detailed { violation, details: Some(details) }
+        let found = |message, details| Violation {
+            property: Self::DESCRIPTION.name,
+            message,
+            at: seen.observation.at,
+            node: None,
+            details: Some(details),
         };
         let details =
             Details { kind: kind.word().to_owned(), facts: Facts::default().with("topic_events", operations.known()) };

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::history::key::{Held, word};
 use crate::history::operation::Operation;
 
@@ -114,7 +114,7 @@ impl BuiltIn for WatchesSeeWrites {
         Interests::SERVER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Server { event, history } = seen.observation.what else { return Ok(()) };
         let node = seen.observation.node;
         self.follow(history);

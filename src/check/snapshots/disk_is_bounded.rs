@@ -14,7 +14,7 @@ mod retention;
 use crate::check::event::StoredBytes;
 use crate::check::event::{DamageEvent, ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation, of_node};
 use crate::log::{FileName, FileOp};
 use crate::raft::note::SnapshotNote;
 
@@ -54,7 +54,7 @@ impl BuiltIn for DiskIsBounded {
             | Interests::DAMAGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::Stored(stored) = seen.observation.what else {
             return self.follow(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
         };

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation, of_node};
 use crate::ids::{Epoch, ReplicaId};
 use crate::log::{FileName, FileOp, SnapshotId};
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, Request, Response, ResponseBody};
@@ -50,7 +50,7 @@ impl BuiltIn for RetainedRecordsSurvive {
             | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let process = of_node(&mut self.processes, seen.observation.node);
         match seen.observation.what {
             ObservedEvent::Down { .. } => *process = Process::default(),
@@ -80,7 +80,7 @@ impl BuiltIn for RetainedRecordsSurvive {
 }
 
 impl RetainedRecordsSurvive {
-    fn on_offer(&mut self, seen: &Seen<'_>, request: &FetchRequest, offered: SnapshotId) -> Result<(), Detailed> {
+    fn on_offer(&mut self, seen: &Seen<'_>, request: &FetchRequest, offered: SnapshotId) -> Result<(), Violation> {
         let is_first = |replica: &ReplicaId| !self.downloads.contains(&(*replica, request.epoch));
         let Some(replica) = request.replica.map(|key| key.id).filter(is_first) else { return Ok(()) };
         self.judged += 1;

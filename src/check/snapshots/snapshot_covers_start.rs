@@ -7,7 +7,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct SnapshotCoversStart {
@@ -27,7 +27,7 @@ impl BuiltIn for SnapshotCoversStart {
         Interests::LOG_START
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::LogStart { start, covered } if start > covered => {
                 self.violated(seen, Kind::StartNotCovered { start_offset: start, covered_offset: covered })

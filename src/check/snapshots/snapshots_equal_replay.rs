@@ -10,7 +10,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::first_difference;
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, ProducerTable, SnapshotId};
 use crate::record::{ControlRecord, VoterRecord};
@@ -34,7 +34,7 @@ impl BuiltIn for SnapshotsEqualReplay {
         Interests::SNAPSHOT_NAMED | Interests::RESTORED | Interests::SNAPSHOT_STORED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let found = match seen.observation.what {
             ObservedEvent::SnapshotNamed { id, content: Err(error), .. } => {
                 let unreadable = Kind::SnapshotUnreadable { file: FileName::Snapshot(id), error: error.to_string() };

@@ -11,7 +11,7 @@
 
 use crate::check::event::Seen;
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, DurabilityGap, Evidence, Interests};
+use crate::check::{BuiltIn, Description, DurabilityGap, Evidence, Interests, Violation};
 
 #[derive(Debug, Default)]
 pub struct CompletedIsDurable {
@@ -34,7 +34,7 @@ impl BuiltIn for CompletedIsDurable {
         Interests::CURSORS | Interests::LOG | Interests::QUORUM_STATE | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(disk) = seen.observation.disks.of(node) else { return Ok(()) };
         self.looked += 1;

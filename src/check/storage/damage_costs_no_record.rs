@@ -14,7 +14,7 @@
 
 use crate::check::event::{DamageEvent, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Subject, of_node};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Subject, Violation, of_node};
 use crate::ids::Offset;
 use crate::log::Advice;
 use crate::raft::note::{Note, SnapshotNote};
@@ -51,7 +51,7 @@ impl BuiltIn for DamageCostsNoRecord {
         Interests::DAMAGE | Interests::SNAPSHOT_NOTED | Interests::NOTED | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let process = of_node(&mut self.processes, seen.observation.node);
         let judged = match seen.observation.what {
             ObservedEvent::Damage(event) => {
@@ -121,7 +121,6 @@ const COMMITS_MAX: u32 = 3;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::log::FileName;
 

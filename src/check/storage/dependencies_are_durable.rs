@@ -20,7 +20,7 @@
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::files::Files;
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Subject};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Subject, Violation};
 use crate::ids::Offset;
 use crate::log::{FileName, FileOp};
 
@@ -44,7 +44,7 @@ impl BuiltIn for DependenciesAreDurable {
         Interests::FILE_OPERATION
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ObservedEvent::FileOperation { op, files } = seen.observation.what else { return Ok(()) };
         self.operations += 1;
         let (action, file, unsynced) = match *op {
@@ -135,7 +135,6 @@ fn base_of(file: FileName) -> Option<Offset> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::log::SnapshotId;
     use crate::log::file::Replaced;

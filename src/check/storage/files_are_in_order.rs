@@ -34,7 +34,7 @@ use crate::check::kinds::storage::Kind;
 use crate::check::storage::files_are_in_order::indexes::{
     offset_index_is_true, time_index_is_true, time_indexes_are_there,
 };
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog};
+use crate::check::{BuiltIn, Damage, Description, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, Violation};
 use crate::ids::{Epoch, Offset};
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
@@ -105,7 +105,7 @@ impl BuiltIn for FilesAreInOrder {
             | Interests::SNAPSHOT_NOTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let cuts = self.cuts.entry(node).or_default();
         let appended_from = self.appended_from.entry(node).or_default();
@@ -390,7 +390,6 @@ fn text<'a>(disk: &FilesAtRest<'a>, file: FileName) -> Option<Cow<'a, str>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::ids::Epoch;
     use crate::record::BatchBuilder;

@@ -7,7 +7,7 @@
 
 use crate::check::event::Seen;
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
 use crate::ids::Offset;
 
 #[derive(Debug, Default)]
@@ -28,7 +28,7 @@ impl BuiltIn for FlushedIsDurable {
         Interests::CURSORS | Interests::LOG
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state else { return Ok(()) };

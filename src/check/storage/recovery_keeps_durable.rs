@@ -28,7 +28,7 @@ use std::collections::BTreeSet;
 use crate::check::allowances::Allowance;
 use crate::check::event::{DamageEvent, Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
-use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, DiskView, Evidence, Interests, Ledger, Violation};
 use crate::ids::{Epoch, Offset};
 use crate::log::{EpochStart, Recovered};
 use crate::record::RecordBatch;
@@ -232,7 +232,7 @@ impl BuiltIn for RecoveryKeepsDurable {
             | Interests::SNAPSHOT_NAMED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Damage(DamageEvent::Stays { file, since }) => {
                 return self.violated(seen, Kind::DamageUnnoticed { file, late: since });

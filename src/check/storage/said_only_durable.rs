@@ -26,7 +26,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
 use crate::check::storage::claimed_log::{Undurable, log_is_durable};
-use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, State, of_node};
+use crate::check::{BuiltIn, Description, DiskView, Evidence, Interests, Mirror, State, Violation, of_node};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;
@@ -290,7 +290,7 @@ impl BuiltIn for SaidOnlyDurable {
         Interests::ASKED | Interests::ANSWERED | Interests::ELECTION | Interests::LABELLED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { node, disks, what, .. } = *seen.observation;
         let Some(disk) = disks.of(node) else { return Ok(()) };
         let judged = match what {

@@ -9,7 +9,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, State};
+use crate::check::{BuiltIn, Description, Drill, Evidence, Interests, State, Violation};
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
@@ -33,7 +33,7 @@ impl BuiltIn for CutOffFollowerDisturbsNobody {
         Interests::DRILLED | Interests::ELECTION | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Drilled(Drill::FollowerCut { node }) => {
                 self.away = Some(node);

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, of_node};
+use crate::check::{BuiltIn, Description, Drill, Evidence, Interests, Violation, of_node};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
@@ -51,7 +51,7 @@ impl BuiltIn for CutOffLeaderStepsDown {
         Interests::DRILLED | Interests::ELECTION | Interests::CORE_STEP | Interests::DELIVERED | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Drilled(Drill::LeaderCut { node, epoch, resigns_within, elected_within }) => {
                 let at = seen.observation.at;

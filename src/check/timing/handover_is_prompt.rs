@@ -24,7 +24,7 @@ use std::time::Duration;
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, State};
+use crate::check::{BuiltIn, Description, End, Evidence, Handover, Interests, Ledger, State, Violation};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
@@ -92,7 +92,7 @@ impl BuiltIn for HandoverIsPrompt {
             | Interests::TRANSFER
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { at, node, .. } = *seen.observation;
         if seen.kinds.overlap(Interests::CORE_STEP | Interests::TRANSFER) {
             return self.transfers.observe(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
@@ -155,7 +155,7 @@ impl BuiltIn for HandoverIsPrompt {
         found.map_or(Ok(()), |kind| self.violated(seen, kind))
     }
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Violation> {
         let Some(Owed { handover, is_led, .. }) = self.owed.as_ref().filter(|_| end.settle.is_some()) else {
             return Ok(());
         };

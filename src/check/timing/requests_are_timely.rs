@@ -24,7 +24,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::step::{NEVER, Outbound, StepInput};
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, State, Subject, of_node,
+    BuiltIn, Description, Evidence, Interests, Mirror, NodeSettings, NodeTime, State, Subject, Violation, of_node,
 };
 use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
@@ -84,7 +84,7 @@ impl BuiltIn for RequestsAreTimely {
         Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let requests = of_node(&mut self.nodes, node);

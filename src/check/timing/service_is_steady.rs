@@ -16,7 +16,7 @@ use crate::check::interests::places;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::timing::Kind;
 use crate::check::reach::{Nodes, Reach, select};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, State};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Ledger, State, Violation};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
@@ -63,7 +63,7 @@ impl BuiltIn for ServiceIsSteady {
         Interests::REACH
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let (ObservedEvent::Reach(reach), now) = (seen.observation.what, seen.observation.at) else { return Ok(()) };
         if *reach != self.reach {
             self.on_change(reach, now);
@@ -175,7 +175,6 @@ fn state(ledger: &Ledger, node: usize) -> Option<State> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::check::reach::Bounds;
 

@@ -31,7 +31,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::step::{NEVER, Outbound, StepInput};
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, Subject, of_node,
+    BuiltIn, Description, Evidence, Interests, Mirror, NodeSettings, NodeTime, Subject, Violation, of_node,
 };
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
@@ -104,7 +104,7 @@ impl BuiltIn for TimersAreKept {
         Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT_NOTED | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known) else { return Ok(()) };
         let timers = of_node(&mut self.nodes, node);
@@ -424,7 +424,6 @@ fn successor_wait(settings: &NodeSettings, end: &EndQuorumEpochRequest, node: us
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, begin, end, fetch, key, step};
     use crate::check::step::Step;
     use crate::log::SnapshotId;

@@ -9,7 +9,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, Evidence, ExercisedBy, Interests, Mirror, Violation};
 use crate::ids::ReplicaKey;
 
 #[derive(Debug, Default)]
@@ -31,7 +31,7 @@ impl BuiltIn for ElectableNodesAreComplete {
         Interests::COMMITTED | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let ledger = seen.ledger;
         let (Some(last), Some(committed)) = (ledger.committed().last(), ledger.committed_voters()) else {
             return Ok(());

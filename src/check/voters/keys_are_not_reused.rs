@@ -7,7 +7,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
+use crate::check::{BuiltIn, Damage, Description, Evidence, ExercisedBy, Interests, Violation, of_node};
 use crate::ids::{Epoch, ReplicaKey};
 
 #[derive(Debug, Default)]
@@ -32,7 +32,7 @@ impl BuiltIn for KeysAreNotReused {
         Interests::DOWN | Interests::ELECTION | Interests::QUORUM_STATE | Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let promised = of_node(&mut self.promised, node);

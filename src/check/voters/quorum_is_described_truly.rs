@@ -12,7 +12,9 @@
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, State, Subject, of_node};
+use crate::check::{
+    BuiltIn, Description, Evidence, ExercisedBy, Interests, Mirror, State, Subject, Violation, of_node,
+};
 use crate::client::quorum_info::{QuorumInfo, ReplicaInfo};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
@@ -48,7 +50,7 @@ impl BuiltIn for QuorumIsDescribedTruly {
         Interests::DESCRIBE | Interests::DELIVERED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let (Some(mirror), Some(state)) = (seen.ledger.node(seen.observation.node), seen.state()) else {
             return Ok(());
         };
@@ -138,7 +140,6 @@ fn equal<T: PartialEq + std::fmt::Debug>(field: &'static str, found: T, own: T) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
 
     /// Node 1 has fetched from the end of the log, and node 2 has not fetched.

@@ -8,7 +8,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, of_node};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Interests, Ledger, Violation, of_node};
 use crate::ids::{Listener, Offset};
 use crate::raft::voters::Voter;
 
@@ -37,7 +37,7 @@ impl BuiltIn for RecordedAddressesAreRight {
         Interests::LISTENS | Interests::COMMITTED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let ObservedEvent::Listens(listener) = seen.observation.what {
             let node = seen.observation.node;
             if of_node(&mut self.present, node).replace(listener.clone()).as_ref() != Some(listener) {
@@ -63,7 +63,7 @@ impl BuiltIn for RecordedAddressesAreRight {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         let (Some(_), Some(_), Some(voters)) = (end.settle, end.leader(), ledger.committed_voters()) else {
             return Ok(());
         };
@@ -92,7 +92,6 @@ impl RecordedAddressesAreRight {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, listener, settled};
 
     /// All nodes commit a record with the voters at their first addresses, while node 2 has listened at these.

@@ -19,7 +19,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Ledger, Mirror, Violation, WrittenVoters};
 use crate::ids::Epoch;
 use crate::raft::message::{ChangeError, VoterChange};
 use crate::raft::view::RoleKind;
@@ -45,7 +45,7 @@ impl BuiltIn for VoterChangesAreTrue {
         Interests::CHANGE
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let kind = match seen.observation.what {
             ObservedEvent::MistakeAnswered { change, expected, error } if error != expected => {
                 let (error, expected) = (error.to_string(), expected.to_string());
@@ -187,7 +187,6 @@ fn in_words(change: &VoterChange) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, keyed, keyed_set, mark};
 
     #[test]

@@ -11,7 +11,7 @@
 use crate::check::event::Unfinished;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
+use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Interests, Ledger, Violation};
 
 #[derive(Debug, Default)]
 pub(crate) struct VoterChangesFinish {
@@ -34,14 +34,14 @@ impl BuiltIn for VoterChangesFinish {
         Interests::OPERATOR_ENDED
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         if let ObservedEvent::OperatorEnded(left) = seen.observation.what {
             self.left = Some(left.clone());
         }
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Violation> {
         let (Some(_), Some(left), Some(leader)) = (end.settle, self.left.take(), end.leader()) else { return Ok(()) };
         let leader = leader.key.id.0 as usize;
         let Some(mirror) = ledger.node(leader) else { return Ok(()) };
@@ -73,7 +73,6 @@ impl BuiltIn for VoterChangesFinish {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::{Stage, keyed, settled};
 
     /// The end of a run with three nodes, in which node 0 leads these voters.

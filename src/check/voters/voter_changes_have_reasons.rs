@@ -12,7 +12,7 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, Subject, WrittenVoters, of_node,
+    BuiltIn, Description, Evidence, ExercisedBy, Interests, Mirror, Subject, Violation, WrittenVoters, of_node,
 };
 use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::VoterChange;
@@ -57,7 +57,7 @@ impl BuiltIn for VoterChangesHaveReasons {
         Interests::CHANGE | Interests::VOTERS | Interests::HIGH_WATERMARK | Interests::DOWN
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let process = of_node(&mut self.nodes, seen.observation.node);
         // A static list admits every key, also a new one that has yet to replace the former.
@@ -151,7 +151,6 @@ fn change_in(leader: &Mirror, record: &WrittenVoters) -> Option<Change> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::deliveries::{Content, Delivery};
     use crate::check::fixture::{SETTINGS, Stage, keyed};
     use crate::check::step::StepInput;

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, WrittenVoters};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Mirror, Violation, WrittenVoters};
 use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
@@ -37,7 +37,7 @@ impl BuiltIn for VotersChangeOneByOne {
         Interests::VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let all = seen.ledger.voter_records();
         self.judged.resize(all.len(), false);

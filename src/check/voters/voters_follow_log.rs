@@ -10,7 +10,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Mirror, Violation};
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
 
@@ -37,7 +37,7 @@ impl BuiltIn for VotersFollowLog {
             | Interests::TOLD_VOTERS
     }
 
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.voters.are_read()) else { return Ok(()) };
         let found = match seen.observation.what {

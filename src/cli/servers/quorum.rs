@@ -64,7 +64,7 @@ struct Describe {
     /// A short summary of the quorum status and the other provides detailed information about the status of replication.
     #[arg(long)]
     status: bool,
-    /// Detailed information about the status of replication
+    /// Violation information about the status of replication
     #[arg(long)]
     replication: bool,
     /// Human-readable output

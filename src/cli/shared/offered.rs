@@ -34,7 +34,7 @@ fn with_values(command: &str, option: &'static Arg) -> Arg {
         ("torture", "fault") => torture::Fault::ALL.iter().map(|fault| fault.name()).collect(),
         (_, "plant") => Plant::ALL.iter().map(|plant| plant.name()).collect(),
         (_, "power-loss") => power_loss::ALL.iter().map(|model| model.name()).collect(),
-        (_, "waive") => check::all().into_iter().chain(check::DEMANDS).map(|(name, _)| name).collect(),
+        (_, "waive") => check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name).collect(),
         (_, "without") => Fault::ALL.iter().filter(|it| **it != Fault::TaskStall).map(|fault| fault.name()).collect(),
         // Help shows the values of these options as `yes|no`.
         _ => match option.get_value_names() {

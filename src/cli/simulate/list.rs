@@ -71,7 +71,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         What::Faults => ("faults", 20, Fault::ALL.iter().copied().map(fault).collect()),
         What::Properties => {
-            let all = check::all().into_iter().chain(check::DEMANDS);
+            let all = check::all().into_iter().chain(check::OF_SCENARIOS);
             ("properties", 36, all.map(property).collect())
         }
         What::Plants => ("plants", 34, Plant::ALL.iter().map(|plant| entry(plant.name(), plant.about())).collect()),

@@ -152,7 +152,7 @@ fn parse_fault(text: &str) -> Result<Fault, String> {
 }
 
 fn parse_property(text: &str) -> Result<&'static str, String> {
-    let properties = check::all().into_iter().chain(check::DEMANDS).map(|(name, _)| name);
+    let properties = check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name);
     let names = Vec::from_iter(properties.chain(check::kinds::explanations().map(|kind| kind.word)));
     match nearest(text, &names) {
         Some(name) if name == text => Ok(name),

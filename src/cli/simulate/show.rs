@@ -188,7 +188,7 @@ pub(crate) fn stored_failure(
         plain::with_stacks(&headline(&violation.message)),
         violation.at.rounded()
     );
-    text.push_str(&kinds::rule_line(property, outcome.details.as_ref()));
+    text.push_str(&kinds::rule_line(property, outcome.details()));
     if !evidence.is_empty() {
         text.push_str(evidence);
         text.push('\n');
@@ -243,9 +243,9 @@ pub fn run_figures(outcome: &Outcome, expect: &Expect, replay: &str) -> RunFigur
         at_seconds: violation.map(|violation| seconds(Duration::from_nanos(violation.at.0))),
         digest: Hexadecimal(outcome.digest),
         events: outcome.events,
-        facts: schema::facts_of(outcome.details.as_ref()),
+        facts: schema::facts_of(outcome.details()),
         faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
-        kind: schema::kind_of(outcome.details.as_ref()),
+        kind: schema::kind_of(outcome.details()),
         known: None,
         leader_changes: outcome.leader_changes,
         message: outcome.verdict.message().map(str::to_owned),

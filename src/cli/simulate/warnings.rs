@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::campaign::{Named, library};
-use crate::check::Detailed;
+use crate::check::Violation;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
 use crate::outcome::missed::{MissCause, MissedStep};
@@ -13,11 +13,11 @@ use crate::report::schema::warnings::{MissedStepLine, Warning, WarningsKey};
 use crate::text::plain::{self, counted};
 
 /// The warnings of one run. The replay of each is strict, and waives the earlier ones, so that it ends at this one.
-pub(super) fn of_run(named: &Named, seed: u64, found: &[Detailed], replay: impl Fn(&Named) -> String) -> WarningsKey {
+pub(super) fn of_run(named: &Named, seed: u64, found: &[Violation], replay: impl Fn(&Named) -> String) -> WarningsKey {
     let mut strict = named.clone();
     strict.scenario.strict = true;
-    let warning = |found: &Detailed| {
-        let (message, property) = (found.violation.message.clone(), found.violation.property.to_owned());
+    let warning = |found: &Violation| {
+        let (message, property) = (found.message.clone(), found.property.to_owned());
         let warning = Warning { message, property, replay: replay(&strict), runs: 1, seed };
         strict.scenario.waive(found.kind());
         (found.kind().to_owned(), warning)

@@ -87,7 +87,7 @@ impl Player<'_> {
             self.judge_quiet_cluster(&mut journal, &history, end);
         }
         // A wrong answer says more than the lack of progress that it may have caused.
-        let mut of_progress = journal.findings.violation.take_if(|found| depends_on_timing(found.violation.property));
+        let mut of_progress = journal.findings.violation.take_if(|found| depends_on_timing(found.property));
         let is_distorted = stall.length > journal.course.threshold.max(THRESHOLD);
         if stall.length > STALL_MAX || (is_distorted && of_progress.is_some()) {
             of_progress = None;
@@ -210,10 +210,10 @@ pub(super) fn not_begun(plan: &Plan, error: &SystemError) -> RealRun {
 /// The parts of a result that the journal has, of a run that has ended at this time.
 fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
     let findings = std::mem::take(&mut journal.findings);
-    let (verdict, details) = match (findings.violation, findings.undecided) {
-        (Some(found), _) => (Verdict::Violated(found.violation), found.details),
-        (None, Some(why)) => (Verdict::Undecided(why), None),
-        (None, None) => (Verdict::Passed, None),
+    let verdict = match (findings.violation, findings.undecided) {
+        (Some(found), _) => Verdict::Violated(found),
+        (None, Some(why)) => Verdict::Undecided(why),
+        (None, None) => Verdict::Passed,
     };
     if let Verdict::Violated(violation) = &verdict {
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
@@ -228,7 +228,6 @@ fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
         scenario: plan.name.clone(),
         seed: plan.seed,
         verdict,
-        details,
         digest: 0,
         events: recorder.events().len() as u64,
         messages: 0,

@@ -48,7 +48,7 @@ pub(super) fn results<'a>(index: &'a Index, ways: &[FailureGroup<'a>]) -> Vec<Pr
     names.extend(check::descriptions().map(|property| property.name).collect::<Vec<&str>>());
     names.sort();
     names.dedup();
-    let statements: Vec<_> = check::all().into_iter().chain(check::DEMANDS).collect();
+    let statements: Vec<_> = check::all().into_iter().chain(check::OF_SCENARIOS).collect();
     let result = |name: &'a str| PropertyResult {
         name,
         statement: statements.iter().find(|(listed, _)| *listed == name).map_or("", |(_, statement)| *statement),

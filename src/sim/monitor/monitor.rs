@@ -2,7 +2,7 @@
 
 use crate::check::event::ObservedEvent;
 use crate::check::server_event::ServerEvent;
-use crate::check::{Detailed, Ledger};
+use crate::check::{Ledger, Violation};
 use crate::interpreter::demands::Leaders;
 use crate::node::wire::names::Names;
 use crate::scenario::drawn::Plan;
@@ -38,7 +38,7 @@ pub(crate) struct Monitor {
     pub(super) leaders: Leaders,
     pub(super) exchanges: Exchanges,
     /// A demand that whole servers have missed. It waits for their audit.
-    pub(super) missed_demand: Option<Detailed>,
+    pub(super) missed_demand: Option<Violation>,
     pub(super) history: History,
     pub(super) attempts: Attempts,
     pub(super) upkeep: Upkeep,

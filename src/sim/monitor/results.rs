@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
-use crate::check::{self, Details};
+use crate::check;
 use crate::outcome::Verdict;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};
@@ -16,7 +16,6 @@ use crate::trace::{EventKind, Place};
 #[derive(Debug)]
 pub(crate) struct Results {
     pub verdict: Verdict,
-    pub details: Option<Details>,
     pub digest: u64,
     pub exercised: BTreeMap<String, u64>,
 }
@@ -56,7 +55,6 @@ impl Monitor {
             self.run_judge.judge().exercised().into_iter().map(|(name, count)| (Counter::Checks.mark(name), count));
         Results {
             verdict: self.run_judge.verdict(),
-            details: self.run_judge.details().cloned(),
             digest: self.digest.value(),
             exercised: checks.chain(self.coverage.by_name()).collect(),
         }

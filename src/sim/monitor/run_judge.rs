@@ -3,7 +3,7 @@
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::property::Property;
 use crate::check::{
-    self, Canary, Detailed, Details, DiskView, Disks, End, Evidence, Judge, Ledger, Options, Violation,
+    self, Canary, DiskView, Disks, End, Evidence, Judge, Ledger, Options, Violation,
 };
 use crate::digest::Digest;
 use crate::outcome::Verdict;
@@ -19,7 +19,7 @@ use crate::sim::monitor::circumstances::{self, Circumstances};
 #[derive(Debug)]
 pub struct RunJudge {
     pub(crate) judge: Judge,
-    found: Option<Detailed>,
+    found: Option<Violation>,
     /// Why the run is undecided, if it is.
     undecided: Option<String>,
     /// Whether a warning counts as a violation.
@@ -72,7 +72,7 @@ impl RunJudge {
     }
 
     /// Like [`Self::accuse`], unless the scenario waives the property or the kind. Returns whether the violation counts.
-    pub(super) fn violate(&mut self, found: Detailed) -> bool {
+    pub(super) fn violate(&mut self, found: Violation) -> bool {
         let is_waived = self.judge.warnings.is_waived(&found);
         if !is_waived {
             self.accuse(found);
@@ -81,20 +81,20 @@ impl RunJudge {
     }
 
     /// Like [`Self::violate`], for a violation that counts only in a strict run, and otherwise is a warning.
-    pub(super) fn warn(&mut self, found: Detailed) -> bool {
+    pub(super) fn warn(&mut self, found: Violation) -> bool {
         self.judge.warnings.add(found.clone());
         self.is_strict && self.violate(found)
     }
 
     /// The violations that did not count.
-    pub(crate) fn warnings(&self) -> Vec<Detailed> {
+    pub(crate) fn warnings(&self) -> Vec<Violation> {
         if self.is_strict { Vec::new() } else { self.judge.warnings.all() }
     }
 
     /// Reports a violation that the simulator itself has found.
-    pub fn accuse(&mut self, mut found: Detailed) {
+    pub fn accuse(&mut self, mut found: Violation) {
         if let (Some(circumstances), Some(details)) = (&self.circumstances, &mut found.details) {
-            let fact = circumstances.fact(found.violation.node, details);
+            let fact = circumstances.fact(found.node, details);
             details.facts = std::mem::take(&mut details.facts).with(circumstances::FACT, Some(fact));
         }
         self.found.get_or_insert(found);
@@ -113,7 +113,7 @@ impl RunJudge {
     /// Judges the end, unless a violation has ended the run already.
     pub fn close(&mut self, end: &End<'_>) {
         if self.found.is_none()
-            && let Some(found) = self.judge.finish_in_detail(end)
+            && let Some(found) = self.judge.finish(end)
         {
             self.accuse(found);
         }
@@ -121,12 +121,7 @@ impl RunJudge {
 
     /// The first violation.
     pub fn violation(&self) -> Option<&Violation> {
-        self.found.as_ref().map(|found| &found.violation)
-    }
-
-    /// The violation as data.
-    pub fn details(&self) -> Option<&Details> {
-        self.found.as_ref()?.details.as_ref()
+        self.found.as_ref()
     }
 
     /// The verdict on the run.

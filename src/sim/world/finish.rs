@@ -71,7 +71,7 @@ impl World<'_> {
     /// The outcome, without the trace.
     fn outcome(&self) -> Outcome {
         let (cluster, monitor) = (&self.cluster, self.cluster.monitor());
-        let Results { mut verdict, details, digest, mut exercised } = monitor.results();
+        let Results { mut verdict, digest, mut exercised } = monitor.results();
         if verdict == Verdict::Passed && cluster.cores().has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| Counter::Checks.name_in(mark).is_none());
@@ -80,7 +80,6 @@ impl World<'_> {
             scenario: cluster.plan().name.clone(),
             seed: cluster.plan().seed,
             verdict,
-            details,
             digest,
             events: monitor.digest().events,
             messages: cluster.network().delivered,

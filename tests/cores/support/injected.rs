@@ -34,7 +34,7 @@ fn search(injector: &Injector<'_>, list: &List, name: &str, test: &Test) -> Resu
     let first_seed = || {
         seeds::find(&name, test.seeds.unwrap_or(200), |seed| {
             let outcome = play(&changed, seed);
-            let kind = outcome.details.as_ref().map_or("", |details| &details.kind);
+            let kind = outcome.details().map_or("", |details| &details.kind);
             let is_caught = matches!(&outcome.verdict, Verdict::Violated(it) if it.property == test.property)
                 && test.kind.as_ref().is_none_or(|expected| expected == kind)
                 && test

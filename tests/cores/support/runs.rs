@@ -51,7 +51,7 @@ pub fn play_cured<'a>(named: &'a Named, seed: u64, known: &FindingList) -> LastR
 /// A run that ends with a violation of this kind.
 pub fn violating(named: &Named, kind: &str) -> Outcome {
     let search = seeds::find(&format!("{kind} in {}", named.name), 100, |seed| match play_named(named, seed).outcome {
-        outcome if outcome.details.as_ref().is_some_and(|it| it.kind == kind) => Ok(outcome),
+        outcome if outcome.details().is_some_and(|it| it.kind == kind) => Ok(outcome),
         other => Err(format!("{:?}", other.verdict)),
     });
     seeds::all([search]).remove(0)

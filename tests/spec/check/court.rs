@@ -178,7 +178,7 @@ impl Court {
         let disks: Vec<DiskView<'_>> = nodes.iter().map(Actor::disk).collect();
         let incarnation = nodes[node].incarnation;
         let observation = Observation { at: *at, node, incarnation, disks: &disks, what };
-        judge.observe(&observation).map_or(Ok(()), |found| Err(found.violation))
+        judge.observe(&observation).map_or(Ok(()), Err)
     }
 }
 

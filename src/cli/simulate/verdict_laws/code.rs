@@ -62,12 +62,12 @@ impl Code {
             message: format!("symptom {}", bug.symptom),
             at: Instant::ZERO,
             node: None,
+            details: Some(Details { kind: format!("symptom_{}", bug.symptom), facts: Facts::default() }),
         };
         Outcome {
             scenario: String::new(),
             seed,
             verdict: met.map(violation).map_or(Verdict::Passed, Verdict::Violated),
-            details: met.map(|bug| Details { kind: format!("symptom_{}", bug.symptom), facts: Facts::default() }),
             digest: digest_of(scenario, seed, met.map_or(u64::MAX, |bug| bug.symptom)),
             events: 1,
             messages: 0,

@@ -90,6 +90,6 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
 fn a_short_spin_has_the_role_in_which_it_happened() {
     let core = "kafka:3.9.0";
     let named = shipped("observer_loses_its_leader", &format!("{core} +keep_vote"));
-    let details = violating(&named, "idle_ticks").details.expect("a violation");
+    let details = violating(&named, "idle_ticks").details().cloned().expect("a violation");
     assert_eq!(details.facts.texts("circumstance")[..2], ["unattached", "observer"]);
 }
