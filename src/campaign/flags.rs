@@ -1,22 +1,80 @@
-//! The options of one run. They differ from those of its command if the run had workarounds, or is to show a warning.
+//! Applies the flags of a run to scenarios, and finds the flags of one run. These differ from those of its command if the run had
+//! workarounds, or is to show a warning.
 
 use std::collections::BTreeSet;
 use std::os::unix::ffi::OsStrExt;
 
 use crate::adapters::name::{Kafka, with_patch};
-use crate::campaign::FindingList;
+use crate::campaign::{FindingList, Named};
 use crate::digest::Digest;
-use crate::plant::Plants;
+use crate::plant::{Plant, Plants};
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
-use crate::scenario::Scenario;
+use crate::scenario::overrides::{Override, OverrideError};
+use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::{Fault, Scenario};
 
 impl RunFlags {
+    /// The flags as results store them: without repetitions, in a fixed order, and with all faults that they leave out.
+    pub fn normalized(self) -> RunFlags {
+        let without = sorted(self.faults_left_out().iter().map(|fault| fault.name().to_owned()));
+        RunFlags { plant: names_of(self.plants()), waive: sorted(self.waive.iter().cloned()), without, ..self }
+    }
+
+    /// The bugs to inject.
+    pub fn plants(&self) -> Plants {
+        self.plant.iter().filter_map(|name| Plant::parse(name)).fold(Plants::NONE, Plants::and)
+    }
+
+    /// The values of `--set`; `None` if a stored result has one that this program cannot read.
+    pub fn overrides(&self) -> Option<Vec<Override>> {
+        self.set.iter().map(|text| Override::parse(text).ok()).collect()
+    }
+
+    /// Gives the values of `--set` to these scenarios. They can name cores, so this comes before every look at the cores.
+    pub fn set_keys(&self, scenarios: &mut [Named]) -> Result<(), OverrideError> {
+        let overrides = self.overrides().expect("invariant: the given values are checked");
+        for named in scenarios.iter_mut().filter(|_| !overrides.is_empty()) {
+            named.scenario = named.scenario.with_overrides(&overrides)?;
+        }
+        Ok(())
+    }
+
+    /// Gives the other flags to these scenarios, and takes out those that cannot be played with them. `tell` gets a line for the user.
+    pub fn apply(&self, scenarios: &mut Vec<Named>, tell: &dyn Fn(&str)) {
+        for fault in self.faults_left_out() {
+            let skipped = Vec::from_iter(scenarios.extract_if(.., |it| it.scenario.needs(fault)).map(|it| it.name));
+            if !skipped.is_empty() {
+                let (fault, skipped) = (fault.name(), skipped.join(", "));
+                tell(&format!("--without {fault} skips the scenarios that need this fault: {skipped}"));
+            }
+            scenarios.iter_mut().for_each(|named| named.scenario.without.push(fault));
+        }
+        if let Some(model) = self.power_loss.as_deref().and_then(|name| PowerLoss::parse(name).ok()) {
+            scenarios.iter_mut().for_each(|named| named.scenario.set_power_loss(model));
+        }
+        scenarios.iter_mut().for_each(|named| named.scenario.strict = self.strict);
+        for property in &self.waive {
+            tell(&format!("{property} is waived, so no run is checked for it"));
+            scenarios.iter_mut().for_each(|named| named.scenario.waive(property));
+        }
+    }
+
+    fn faults_left_out(&self) -> BTreeSet<Fault> {
+        let is_named = |fault: &Fault| self.without.iter().any(|name| name == fault.name());
+        let mut faults = BTreeSet::from_iter(Fault::ALL.iter().copied().filter(is_named));
+        // These two kinds cut the power themselves.
+        if faults.contains(&Fault::Power) {
+            faults.extend([Fault::Torn, Fault::LostSectors]);
+        }
+        faults
+    }
+
     /// The options that turn the scenario's file into this scenario.
     pub fn as_played(&self, scenario: &Scenario) -> RunFlags {
         let flags = RunFlags {
             upgrade_to: scenario.chosen_upgrade().map(str::to_owned),
             strict: scenario.strict,
-            waive: scenario.waived().iter().cloned().collect(),
+            waive: sorted(scenario.waived().iter().cloned()),
             ..self.clone()
         };
         flags.with_cores(scenario.core(), scenario.cores())
@@ -57,4 +115,8 @@ impl RunFlags {
 /// The values of `--plant`.
 pub(crate) fn names_of(plants: Plants) -> Vec<String> {
     plants.each().map(|plant| plant.name().to_owned()).collect()
+}
+
+fn sorted(names: impl Iterator<Item = String>) -> Vec<String> {
+    Vec::from_iter(BTreeSet::from_iter(names))
 }

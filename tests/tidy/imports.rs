@@ -141,7 +141,8 @@ pub const CRATES: &[(&str, &str)] = &[
     ("jiff", "history/format/times server/console"),
     // The requests for metrics.
     ("httparse", "server/metrics"),
-    ("clap", "cli"),
+    // The flags of a run are declared once, with their keys in results.
+    ("clap", "cli report/schema/flags"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),
     ("clap_mangen", "cli"),

@@ -307,7 +307,7 @@ fn what_is_no_shard_of_one_sweep_is_refused() {
     desk.write("bare/sweep.json", "{\"version\": 1}");
     let refusals = [
         (["one", "one"], "one and one overlap: both ran scenarios/light.json with seed 1"),
-        (["one", "planted"], "the list of injected bugs differs: none in one, restarts_as_leader in planted"),
+        (["one", "planted"], "--plant differs: none in one, restarts_as_leader in planted"),
         (["one", "later"], "--seed-base differs: 1 in one, 100 in later"),
         (["third", "half"], "the number of shares differs: 3 in third, 2 in half"),
         (["third", "turned"], "their lists of scenarios differ, first at scenarios/light.json"),

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::adapters::processes::limits::Limits;
 use crate::cli::shared::numbers;
+use crate::report::schema::flag_values::Nanoseconds;
 use crate::report::schema::flags::RunFlags;
 
 /// The limits of another core's process.
@@ -21,7 +22,7 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// Takes each limit that is not given from a stored result.
     pub fn fall_back_on(&mut self, stored: &RunFlags) {
-        self.core_timeout = self.core_timeout.or(stored.core_timeout_ns.map(Duration::from_nanos));
+        self.core_timeout = self.core_timeout.or(stored.core_timeout_ns.map(|timeout| Duration::from_nanos(timeout.0)));
         self.core_memory = self.core_memory.or(stored.core_memory_bytes);
     }
 
@@ -43,7 +44,7 @@ impl Arguments {
 pub(crate) fn flags_of(Limits { answer_timeout, memory_bytes_max }: Limits) -> RunFlags {
     let timeout_ns = u64::try_from(answer_timeout.as_nanos()).unwrap_or(u64::MAX);
     RunFlags {
-        core_timeout_ns: (answer_timeout != Limits::DEFAULT.answer_timeout).then_some(timeout_ns),
+        core_timeout_ns: (answer_timeout != Limits::DEFAULT.answer_timeout).then_some(Nanoseconds(timeout_ns)),
         core_memory_bytes: (memory_bytes_max != Limits::DEFAULT.memory_bytes_max).then_some(memory_bytes_max),
         ..RunFlags::default()
     }

@@ -68,10 +68,11 @@ impl Patch {
 }
 
 impl Arguments {
-    /// These options as a result stores them.
-    pub(super) fn flags(&self) -> RunFlags {
+    /// The other options of a command, together with these.
+    pub(super) fn added_to(&self, flags: RunFlags) -> RunFlags {
         let Arguments { core, upgrade_to, patch: Patch { core_patch }, limits, consent: _ } = self.clone();
-        RunFlags { core, upgrade_to, core_patch, ..core_limits::flags_of(limits.limits()) }
+        let RunFlags { core_timeout_ns, core_memory_bytes, .. } = core_limits::flags_of(limits.limits());
+        RunFlags { core, upgrade_to, core_patch, core_timeout_ns, core_memory_bytes, ..flags }
     }
 
     /// Starts the cores that play these scenarios, and takes out the scenarios that they cannot play. With brief output, it names

@@ -62,12 +62,12 @@ impl Arguments {
             )
             .into());
         }
-        let given = self.flags.with_those_of_result(&stored.unwrap_or_default());
-        given.set_keys(&mut found)?;
-        self.origin.check_commands(&found, &given.core)?;
-        let (_, known) = given.apply(&mut found, &self.origin.file_command, Detail::Brief)?;
+        let flags = self.flags.with_those_of_result(&stored.unwrap_or_default());
+        flags.given.set_keys(&mut found)?;
+        self.origin.check_commands(&found, &flags.core)?;
+        let (_, known) = flags.apply(&mut found, &self.origin.file_command, Detail::Brief)?;
         let mut named = only_scenario(self, found, command)?;
-        let (seed, plants) = (seed(self, &named)?, given.plants());
+        let (seed, plants) = (seed(self, &named)?, flags.given.plants());
         if !known.findings.is_empty() && results::verdict_beside(Path::new(&named.path)).is_none() {
             let play = |named: &Named| runner::run_packed(&plan_for(named, seed, plants), RunOptions::default());
             let shown = known_run::play(&known, &named, play, |_| String::new());
@@ -77,7 +77,7 @@ impl Arguments {
         }
         let mut plan = plan_for(&named, seed, plants);
         plan.name = results::original_name(&named).unwrap_or(plan.name);
-        Ok(FailedRun { named, plan, flags: given.flags().with_known(&known), known })
+        Ok(FailedRun { named, plan, flags: flags.flags().with_known(&known), known })
     }
 
     /// Whether the output is for programs.

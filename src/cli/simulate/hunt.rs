@@ -14,6 +14,7 @@ use crate::cli::simulate::{consent, environment, show};
 use crate::outcome::Exit;
 use crate::plant::Plant;
 use crate::report::schema;
+use crate::report::schema::flag_values::parse_plant;
 use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
 use crate::text::plain::counted;
 
@@ -21,7 +22,7 @@ use crate::text::plain::counted;
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Injected bugs, from `kraftbed list plants`. Without them, all.
-    #[arg(value_parser = show::parse_plant)]
+    #[arg(value_parser = parse_plant)]
     plants: Vec<Plant>,
     /// Runs of the scenario `standard` for each injected bug. For a bug about snapshots, they take small snapshots
     /// and clean their logs.

@@ -26,6 +26,7 @@ use crate::report::availability::measured::{Measured, MeasuredKey};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema;
 use crate::report::schema::disks::{Disks, OrderedRun};
+use crate::report::schema::flag_values::Nanoseconds;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunFigures, RunOutput, TimelineLine};
@@ -90,7 +91,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     junit_report::reserve(arguments.junit.as_deref(), &[])?;
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let (named, seed) = (&named, seed_of(arguments, &named)?);
-    let plants = arguments.flags.plants();
+    let plants = arguments.flags.given.plants();
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
     let is_announced = !as_json && arguments.detail.detail() == Detail::Verbose;
@@ -112,7 +113,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         debugger.take().into_iter().for_each(|debugger| debugger.end(&played.finished.outcome));
         played
     };
-    let flags = RunFlags { events_max, until_ns: until.map(|at| at.0), ..arguments.flags.flags() };
+    let flags = RunFlags { events_max, until_ns: until.map(|at| Nanoseconds(at.0)), ..arguments.flags.flags() };
     let flags = arguments.real.added_to(flags).with_known(&known);
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
@@ -346,7 +347,7 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
         remark(format_args!("{folder} is a run of real nodes; without --real, its scenario runs in the simulator"));
     }
     found.iter_mut().for_each(results::name_replay);
-    arguments.flags.set_keys(&mut found)?;
+    arguments.flags.given.set_keys(&mut found)?;
     let is_any = !found.is_empty();
     arguments.origin.check_commands(&found, &arguments.flags.core)?;
     arguments.debug.begin(&arguments.flags.core);

@@ -67,17 +67,6 @@ pub fn parse_digest(text: &str) -> Result<u64, String> {
         .ok_or_else(|| format!("\"{text}\" is no digest: expected one as `run` prints it, such as 0x0123456789abcdef"))
 }
 
-/// Reads the name of a planted bug.
-pub(crate) fn parse_plant(text: &str) -> Result<Plant, String> {
-    Plant::parse(text).ok_or_else(|| {
-        let known: Vec<&str> = Plant::ALL.iter().map(|plant| plant.name()).collect();
-        match crate::scenario::nearest(text, &known) {
-            Some(nearest) => format!("no injected bug is called \"{text}\"; did you mean \"{nearest}\"?"),
-            None => format!("no injected bug is called \"{text}\"; `kraftbed list plants` shows them"),
-        }
-    })
-}
-
 /// Reads a number of jobs.
 pub fn parse_jobs(text: &str) -> Result<usize, String> {
     let wrong = || format!("\"{text}\" is no number of jobs: expected 1 to {JOBS_MAX}");

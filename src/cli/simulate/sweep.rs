@@ -401,7 +401,7 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
     if !empty_folders.is_empty() && !scenarios.is_empty() {
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }
-    arguments.flags.set_keys(&mut scenarios)?;
+    arguments.flags.given.set_keys(&mut scenarios)?;
     let (left_out, known) = arguments.flags.apply(&mut scenarios, &[], detail)?;
     arguments.real.select(&mut scenarios, detail)?;
     let seeds = chosen_seeds.unwrap_or(if flags.real { real::RUNS_EACH * scenarios.len() as u64 } else { usual });
@@ -416,7 +416,7 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
         failures_max: arguments.max_fail,
         time_limit: environment::TIME_LIMIT.or_flag(arguments.time_limit, parse_limit)?,
         events_max: arguments.events_max,
-        plants: arguments.flags.plants(),
+        plants: arguments.flags.given.plants(),
         flags: flags.with_known(&known),
         known,
         baseline,

@@ -1,69 +1,160 @@
 //! [`RunFlags`]: the options of a command that change a run or its verdict. Results store them in the key `options`.
 //!
-//! Each use of the options is a function here that names every field. So a new option does not compile until printed commands,
-//! `merge`, baselines, `shrink` and `keep` all handle it. Do not write `..` in these functions.
+//! A flag is declared here once, as a field: its word and its [`Use`]s, its place on the command line, and its key in results.
+//! Printed commands, `merge`, baselines, `shrink` and `keep` all follow from that. `campaign::flags` applies it to a scenario.
+//!
+//! The flags with `skip` belong to groups of arguments that other commands share, or that only some commands have.
 
 use std::collections::BTreeSet;
-use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 
 use crate::report::schema::Hexadecimal;
+use crate::report::schema::flag_values::{self as values, FlagValue, Nanoseconds, listed};
 use crate::text::plain;
-use crate::time::Instant;
+
+/// Makes the struct, and the functions that go through all its fields.
+macro_rules! run_flags {
+    (
+        $(#[$outer:meta])*
+        pub struct RunFlags {
+            $(#[doc = $doc:literal] #[flag($flag:literal, $($uses:ident),+)] $(#[$arg:meta])* pub $field:ident: $kind:ty,)*
+        }
+    ) => {
+        $(#[$outer])*
+        pub struct RunFlags {
+            $(#[doc = $doc] $(#[$arg])* pub $field: $kind,)*
+        }
+
+        impl RunFlags {
+            /// Each flag with its uses and its value, in the order of printed commands.
+            fn each(&self) -> Vec<(&'static str, &'static [Use], &dyn FlagValue)> {
+                vec![$(($flag, &[$(Use::$uses),+], &self.$field)),*]
+            }
+
+            /// The flags with this use.
+            fn only(&self, wanted: Use) -> RunFlags {
+                let mut flags = RunFlags::default();
+                $(if [$(Use::$uses),+].contains(&wanted) {
+                    flags.$field.clone_from(&self.$field);
+                })*
+                flags
+            }
+        }
+
+        impl From<RunFlags> for Map<String, Value> {
+            fn from(flags: RunFlags) -> Map<String, Value> {
+                let mut given = Map::new();
+                $(if flags.$field != <$kind>::default() {
+                    given.insert(stringify!($field).to_owned(), serde_json::json!(flags.$field));
+                })*
+                given
+            }
+        }
+    };
+}
+
+run_flags! {
 
 /// Each field is named after its flag. The JSON lacks the options that were not given.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::Args)]
+#[serde(default, into = "Map<String, Value>")]
+#[group(skip)]
+#[command(about = None, long_about = None)]
 pub struct RunFlags {
-    /// `--core`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub core: Option<String>,
-    /// `--core-memory`, in bytes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub core_memory_bytes: Option<u64>,
-    /// `--core-patch`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub core_patch: Option<String>,
-    /// `--core-timeout`, in nanoseconds.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub core_timeout_ns: Option<u64>,
-    /// `--events-max`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub events_max: Option<u64>,
-    /// `--known`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub known: Option<KnownFlag>,
+    /// `--real`.
+    #[flag("--real", Shards, Baseline, ResolvedFile, KeptFile)]
+    #[arg(skip)]
+    pub real: bool,
     /// `--node-program`.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[flag("--node-program", Shards, ResolvedFile, KeptFile)]
+    #[arg(skip)]
     pub node_program: Option<String>,
+    /// `--core`.
+    #[flag("--core", Shards, KeptFile)]
+    #[arg(skip)]
+    pub core: Option<String>,
+    /// `--core-patch`.
+    #[flag("--core-patch", Shards, KeptFile)]
+    #[arg(skip)]
+    pub core_patch: Option<String>,
+    /// `--upgrade-to`.
+    #[flag("--upgrade-to", Shards, Baseline, KeptFile)]
+    #[arg(skip)]
+    pub upgrade_to: Option<String>,
+    /// `--known`.
+    #[flag("--known", Shards, Baseline, ResolvedFile, KeptFile)]
+    #[arg(skip)]
+    pub known: Option<KnownFlag>,
+    /// Each `KEY=VALUE`, in the given order, because a later one may replace an earlier one.
+    #[flag("--set", Shards, Baseline)]
+    #[arg(long, value_name = "KEY=VALUE", value_parser = values::key_and_value)]
+    #[arg(help = "Give a key of the scenario this value, as in settings.fetch_timeout=1s or steps.0.at=3s. VALUE is JSON, or \
+        else a string. May be given several times. The names of the result's default folders then end in -set-HASH.")]
+    pub set: Vec<String>,
     /// Each `--plant`.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[flag("--plant", Shards, KeptFile)]
+    #[arg(long, value_parser = values::plant)]
+    #[arg(help = "Inject this bug of `kraftbed list plants`, in addition to the scenario's.")]
     pub plant: Vec<String>,
     /// `--power-loss`.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[flag("--power-loss", Shards, Baseline)]
+    #[arg(long, value_name = "MODEL", value_parser = values::power_loss)]
+    #[arg(help = "The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, close to ext4 \
+        and XFS). [default: that of the scenario, or else posix]")]
     pub power_loss: Option<String>,
-    /// `--real`.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub real: bool,
-    /// Each `KEY=VALUE`, in the given order, because a later one may replace an earlier one.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub set: Vec<String>,
-    /// `--strict`.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub strict: bool,
-    /// `--until`, in nanoseconds.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub until_ns: Option<u64>,
-    /// `--upgrade-to`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub upgrade_to: Option<String>,
-    /// Each `--waive`.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub waive: BTreeSet<String>,
     /// Each `--without`.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub without: BTreeSet<String>,
+    #[flag("--without", Shards, Baseline)]
+    #[arg(long, value_name = "FAULT", value_parser = values::fault, value_delimiter = ',')]
+    #[arg(help = "Leave out this kind of `kraftbed list faults`. A scenario that needs the fault, such as one with a step for \
+        it, is skipped. May be given several times.")]
+    pub without: Vec<String>,
+    /// `--strict`.
+    #[flag("--strict", Shards, Baseline)]
+    #[arg(long)]
+    #[arg(help = "Fail at a warning: a harmless departure of your core from the Raft paper. The cores of kraftbed always fail \
+        there.")]
+    pub strict: bool,
+    /// Each `--waive`.
+    #[flag("--waive", Shards, Baseline)]
+    #[arg(long, value_name = "NAME", value_parser = values::property, value_delimiter = ',')]
+    #[arg(help = "Do not check this property, or this kind of violation, to see the failures behind a bug that ends most runs \
+        early. May be given several times.")]
+    pub waive: Vec<String>,
+    /// `--until`, in nanoseconds.
+    #[flag("--until", Shards, Baseline, ResolvedFile)]
+    #[arg(skip)]
+    pub until_ns: Option<Nanoseconds>,
+    /// `--events-max`.
+    #[flag("--events-max", Shards, Baseline, ResolvedFile)]
+    #[arg(skip)]
+    pub events_max: Option<u64>,
+    /// `--core-timeout`, in nanoseconds.
+    #[flag("--core-timeout", ResolvedFile, KeptFile)]
+    #[arg(skip)]
+    pub core_timeout_ns: Option<Nanoseconds>,
+    /// `--core-memory`, in bytes.
+    #[flag("--core-memory", ResolvedFile, KeptFile)]
+    #[arg(skip)]
+    pub core_memory_bytes: Option<u64>,
+}
+
+}
+
+/// The places in which a flag counts, beside the command that replays a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Use {
+    /// All shards of a sweep must agree on it. Each machine may need other limits: a run that exceeds one never passes.
+    Shards,
+    /// It can hide a bug that is still there. The core, its patch and the plants are the code under test, which a later sweep is
+    /// meant to change.
+    Baseline,
+    /// The file of one run cannot hold it, so the command for a `smaller.json` or a resolved scenario needs it.
+    ResolvedFile,
+    /// The sweep of a kept file needs it. That file does not name the code under test, and its rate was measured with runs that
+    /// went on to their end.
+    KeptFile,
 }
 
 /// The value of `--known`.
@@ -98,152 +189,29 @@ pub struct FlagsOfRun {
 impl RunFlags {
     /// For printed commands: the options as words of a shell, each with a space before it.
     pub fn words(&self) -> String {
-        let RunFlags {
-            core,
-            core_memory_bytes,
-            core_patch,
-            core_timeout_ns,
-            events_max,
-            known,
-            node_program,
-            plant,
-            power_loss,
-            real,
-            set,
-            strict,
-            until_ns,
-            upgrade_to,
-            waive,
-            without,
-        } = self;
-        let known = known.as_ref().map(|known| format!(" --known {}", plain::path_word(known.value())));
-        [
-            String::from(if *real { " --real" } else { "" }),
-            repeated("--node-program", node_program),
-            repeated("--core", core),
-            repeated("--core-patch", core_patch),
-            repeated("--upgrade-to", upgrade_to),
-            known.unwrap_or_default(),
-            repeated("--set", set),
-            repeated("--plant", plant),
-            repeated("--power-loss", power_loss),
-            repeated("--without", without),
-            String::from(if *strict { " --strict" } else { "" }),
-            repeated("--waive", waive),
-            repeated("--until", until_ns.map(Instant)),
-            repeated("--events-max", events_max),
-            repeated("--core-timeout", core_timeout_ns.map(Instant)),
-            repeated("--core-memory", core_memory_bytes),
-        ]
-        .concat()
+        self.each().into_iter().map(|(flag, _, value)| value.as_arguments(flag)).collect()
     }
 
     /// For `merge`: the options that all shards of a sweep must share, each with its value in words.
     pub fn shared_by_shards(&self) -> Vec<(&'static str, String)> {
-        let RunFlags {
-            core,
-            // Each machine may need other limits. A run that exceeds one is undecided, and never passes.
-            core_memory_bytes: _,
-            core_timeout_ns: _,
-            core_patch,
-            events_max,
-            known,
-            node_program,
-            plant,
-            power_loss,
-            real,
-            set,
-            strict,
-            until_ns,
-            upgrade_to,
-            waive,
-            without,
-        } = self;
-        vec![
-            ("the list of injected bugs", listed(plant, "none")),
-            ("--events-max", listed(events_max, "the default")),
-            ("--known", listed(known.as_ref().map(KnownFlag::content), "the default")),
-            ("the core", listed(core, "kraftbed's own")),
-            ("--real", String::from(if *real { "on" } else { "off" })),
-            ("--node-program", listed(node_program, "none")),
-            ("--core-patch", listed(core_patch, "none")),
-            ("--upgrade-to", listed(upgrade_to, "none")),
-            ("--power-loss", listed(power_loss, "the default")),
-            ("--set", listed(set, "none")),
-            ("--without", listed(without, "none")),
-            ("--strict", String::from(if *strict { "on" } else { "off" })),
-            ("--waive", listed(waive, "none")),
-            ("--until", listed(until_ns.map(Instant), "none")),
-        ]
+        let shared = self.each().into_iter().filter(|(_, uses, _)| uses.contains(&Use::Shards));
+        shared.map(|(flag, _, value)| (flag, value.in_words())).collect()
     }
 
-    /// For baselines: the options that can hide a bug which is still there. The core, its patch and the plants are the code under
-    /// test, which a later sweep is meant to change.
+    /// For baselines: the options that can hide a bug which is still there. The list of findings may change.
     pub fn conditions(&self) -> RunFlags {
-        RunFlags {
-            core: None,
-            core_memory_bytes: None,
-            core_patch: None,
-            core_timeout_ns: None,
-            events_max: self.events_max,
-            known: self.known.as_ref().map(|known| KnownFlag::new(known.value(), None)),
-            node_program: None,
-            plant: Vec::new(),
-            power_loss: self.power_loss.clone(),
-            real: self.real,
-            set: self.set.clone(),
-            strict: self.strict,
-            until_ns: self.until_ns,
-            upgrade_to: self.upgrade_to.clone(),
-            waive: self.waive.clone(),
-            without: self.without.clone(),
-        }
+        let known = self.known.as_ref().map(|known| KnownFlag::new(known.value(), None));
+        RunFlags { known, ..self.only(Use::Baseline) }
     }
 
-    /// For `shrink`: the options that the file of one run cannot hold, so that its command needs them. That file is a
-    /// `smaller.json` or a resolved scenario.
+    /// For `shrink`: the options that the command for the file of one run needs.
     pub fn beside_resolved_file(&self) -> RunFlags {
-        RunFlags {
-            core: None,
-            core_memory_bytes: self.core_memory_bytes,
-            core_patch: None,
-            core_timeout_ns: self.core_timeout_ns,
-            events_max: self.events_max,
-            known: self.known.clone(),
-            node_program: self.node_program.clone(),
-            plant: Vec::new(),
-            power_loss: None,
-            real: self.real,
-            set: Vec::new(),
-            strict: false,
-            until_ns: self.until_ns,
-            upgrade_to: None,
-            waive: BTreeSet::new(),
-            without: BTreeSet::new(),
-        }
+        self.only(Use::ResolvedFile)
     }
 
-    /// For `keep`: the options that the sweep of a kept file needs. That file does not name the code under test.
+    /// For `keep`: the options that the sweep of a kept file needs.
     pub fn beside_kept_file(&self) -> RunFlags {
-        RunFlags {
-            core: self.core.clone(),
-            core_memory_bytes: self.core_memory_bytes,
-            core_patch: self.core_patch.clone(),
-            core_timeout_ns: self.core_timeout_ns,
-            // The file's rate was measured with runs that went on to their end.
-            events_max: None,
-            until_ns: None,
-            known: self.known.clone(),
-            node_program: self.node_program.clone(),
-            plant: self.plant.clone(),
-            power_loss: None,
-            real: self.real,
-            set: Vec::new(),
-            strict: false,
-            upgrade_to: self.upgrade_to.clone(),
-            waive: BTreeSet::new(),
-            without: BTreeSet::new(),
-        }
+        self.only(Use::KeptFile)
     }
 }
 
@@ -265,13 +233,20 @@ impl KnownFlag {
             KnownFlag::File { path: FilePath::Bytes(path), .. } => path,
         }
     }
+}
+
+impl FlagValue for Option<KnownFlag> {
+    fn as_arguments(&self, flag: &str) -> String {
+        self.iter().map(|known| format!(" {flag} {}", plain::path_word(known.value()))).collect()
+    }
 
     /// Each machine may have the file at a path of its own.
-    fn content(&self) -> String {
+    fn in_words(&self) -> String {
         match self {
-            KnownFlag::NoFindings => "none".to_owned(),
-            KnownFlag::File { hash: Some(hash), .. } => format!("a file with hash {hash}"),
-            KnownFlag::File { hash: None, .. } => "a file".to_owned(),
+            None => "the default".to_owned(),
+            Some(KnownFlag::NoFindings) => "none".to_owned(),
+            Some(KnownFlag::File { hash: Some(hash), .. }) => format!("a file with hash {hash}"),
+            Some(KnownFlag::File { hash: None, .. }) => "a file".to_owned(),
         }
     }
 }
@@ -283,16 +258,6 @@ impl FlagsOfRun {
         let properties = [("options", self.options.words().trim_start().to_owned()), ("waived", listed(waived, ""))];
         properties.into_iter().filter(|(_, value)| !value.is_empty()).collect()
     }
-}
-
-/// The flag once for each value.
-fn repeated(flag: &str, values: impl IntoIterator<Item = impl Display>) -> String {
-    values.into_iter().map(|value| format!(" {flag} {}", plain::word(value.to_string()))).collect()
-}
-
-fn listed(values: impl IntoIterator<Item = impl Display>, if_empty: &str) -> String {
-    let values = Vec::from_iter(values.into_iter().map(|value| value.to_string()));
-    if values.is_empty() { if_empty.to_owned() } else { values.join(", ") }
 }
 
 const NO_FINDINGS: &[u8] = b"none";

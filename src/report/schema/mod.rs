@@ -27,6 +27,7 @@ pub(crate) mod baseline;
 pub(crate) mod bench;
 pub(crate) mod compare;
 pub(crate) mod disks;
+pub(crate) mod flag_values;
 pub(crate) mod flags;
 pub(crate) mod history;
 pub(crate) mod hunt;

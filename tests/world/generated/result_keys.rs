@@ -145,7 +145,7 @@ fn row(name: &str, rust_type: &str, above: &str) -> Option<[String; 3]> {
     let is_flattened = above.contains("#[serde(flatten)]");
     assert!(is_flattened || !comment(above).is_empty(), "the key {name} has no description");
     let key = if is_flattened { "all keys of".to_owned() } else { format!("`{}`", renamed(above).unwrap_or(name)) };
-    let without_value = if above.contains("skip_serializing_if") {
+    let without_value = if above.contains("skip_serializing_if") || above.contains("#[flag(") {
         ", or absent"
     } else if rust_type.starts_with("Option<") {
         ", or null"
@@ -169,7 +169,7 @@ fn json_type(rust_type: &str) -> String {
         Some((name, _)) => name.to_owned(),
         None => match rust_type {
             "String" | "str" | "char" | "Date" | "PathBuf" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
-            "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" => "number".to_owned(),
+            "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" | "Nanoseconds" => "number".to_owned(),
             "Facts" => "object".to_owned(),
             "Value" => "any JSON".to_owned(),
             "bool" => "true or false".to_owned(),
