@@ -11,7 +11,7 @@ use std::panic::resume_unwind;
 
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, DEMANDED_WITH_OPERATOR, RARE};
-use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
+use crate::campaign::sweep::{SweepSettings, SweptRuns, plan_for};
 use crate::check::counter::Counter;
 use crate::check::{self, ExercisedBy};
 use crate::client::work::Reads;
@@ -21,7 +21,7 @@ use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
 
-/// Everything that the runs of these scenarios should reach, by the names that [`Sweep::exercised`] counts.
+/// Everything that the runs of these scenarios should reach, by the names that [`SweptRuns::exercised`] counts.
 ///
 /// Properties, notes and roles are demanded only where some scenario lets at least three voters meet faults of the network and
 /// of processes: nothing else promises an election that fails or logs that diverge.
@@ -79,7 +79,7 @@ pub(crate) fn expected_in_parallel(scenarios: &[Named], seed_base: u64, jobs: us
 }
 
 /// Expected marks that no run reached; empty while there are too few runs to expect them.
-pub(crate) fn missing_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<String> {
+pub(crate) fn missing_marks(sweep: &SweptRuns, options: &SweepSettings) -> Vec<String> {
     if !is_due(sweep, options) {
         return Vec::new();
     }
@@ -88,7 +88,7 @@ pub(crate) fn missing_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<Strin
 }
 
 /// Marks that no run reached, but that are too rare to expect, each with the reason; empty while there are too few runs.
-pub(crate) fn silent_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<(&'static str, &'static str)> {
+pub(crate) fn silent_marks(sweep: &SweptRuns, options: &SweepSettings) -> Vec<(&'static str, &'static str)> {
     // They are marks of kraftbed's own nodes.
     let has_ours = options.scenarios.iter().any(|named| named.scenario.cores().next().is_none());
     if !is_due(sweep, options) || !has_ours {
@@ -98,7 +98,7 @@ pub(crate) fn silent_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<(&'sta
 }
 
 /// Whether every scenario has had the runs that its marks need.
-fn is_due(sweep: &Sweep, options: &SweepSettings) -> bool {
+fn is_due(sweep: &SweptRuns, options: &SweepSettings) -> bool {
     // Real nodes report no marks.
     if options.real.is_some() {
         return false;
@@ -117,7 +117,7 @@ fn has_own_runs(named: &Named) -> bool {
     named.scenario.seed().is_some() || named.scenario.kept.is_some()
 }
 
-fn was_reached(sweep: &Sweep, what: &str) -> bool {
+fn was_reached(sweep: &SweptRuns, what: &str) -> bool {
     sweep.exercised.get(what).is_some_and(|&count| count > 0)
 }
 

@@ -26,12 +26,12 @@ impl RunFlags {
     }
 
     /// The values of `--set`; `None` if a stored result has one that this program cannot read.
-    pub fn overrides(&self) -> Option<Vec<Override>> {
+    pub(crate) fn overrides(&self) -> Option<Vec<Override>> {
         self.set.iter().map(|text| Override::parse(text).ok()).collect()
     }
 
     /// Gives the values of `--set` to these scenarios. They can name cores, so this comes before every look at the cores.
-    pub fn set_keys(&self, scenarios: &mut [Named]) -> Result<(), OverrideError> {
+    pub(crate) fn set_keys(&self, scenarios: &mut [Named]) -> Result<(), OverrideError> {
         let overrides = self.overrides().expect("invariant: the given values are checked");
         for named in scenarios.iter_mut().filter(|_| !overrides.is_empty()) {
             named.scenario = named.scenario.with_overrides(&overrides)?;

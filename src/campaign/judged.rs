@@ -1,6 +1,6 @@
 //! Counts for the page of a sweep: the runs in which each property was judged, and the reasons why it was not.
 //!
-//! They are marks in [`Sweep::exercised`], so `sweep.json` has them, and `merge` adds up those of the shards.
+//! They are marks in [`SweptRuns::exercised`], so `sweep.json` has them, and `merge` adds up those of the shards.
 //! [`crate::report::index::properties`] reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::adapters::runner;
 use crate::campaign::known::FindingList;
 use crate::campaign::known::met::{MetFinding, Recognised};
-use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
+use crate::campaign::sweep::{SweepSettings, SweptRuns, plan_for};
 use crate::check::counter::{Counter, KnownPair};
 use crate::check::{Violation, descriptions};
 use crate::outcome::Outcome;
@@ -37,7 +37,7 @@ pub(super) fn count_run(
 }
 
 /// Counts, for each kind of evidence, the runs whose cores do not provide it.
-pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings) {
+pub(super) fn count_missing_evidence(sweep: &mut SweptRuns, options: &SweepSettings) {
     for named in options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some()) {
         let Some(&runs) = sweep.runs_of.get(&named.path) else { continue };
         let Some(shown) = runner::evidence(&plan_for(named, options.seed_base, options.plants)) else {

@@ -19,7 +19,7 @@ use crate::adapters;
 use crate::adapters::name::{CoreName, is_command, with_patch};
 use crate::adapters::processes::limits;
 use crate::campaign::attempts::run_with_cures;
-use crate::campaign::sweep::{Sweep, SweepSettings, WORLDS_EACH};
+use crate::campaign::sweep::{SweepSettings, SweptRuns, WORLDS_EACH};
 use crate::campaign::{FindingList, Named};
 use crate::outcome::Exit;
 use crate::progress::Task;
@@ -34,7 +34,7 @@ use crate::sort::Sort;
 /// Marks the findings that have risen. A user's baseline or list replaces this comparison, and a failed sweep needs none.
 /// A shard returns the runs of the release. The error says why the release could not make its runs.
 pub(crate) fn compare(
-    sweep: &mut Sweep,
+    sweep: &mut SweptRuns,
     options: &SweepSettings,
     interrupted: &AtomicBool,
     tell: &dyn Fn(&str),

@@ -118,6 +118,7 @@ impl SweepSettings {
 
 /// One way to fail, and the smallest seed that does.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct Failure {
     /// The scenario of the smallest seed; of several, the first by path.
     pub named: Named,
@@ -160,9 +161,9 @@ impl Mildest {
     }
 }
 
-/// The result of a sweep.
+/// The runs of a sweep, counted.
 #[derive(Debug, Default)]
-pub struct Sweep {
+pub struct SweptRuns {
     /// Runs that ended.
     pub runs: u64,
     /// Runs in which nothing forbidden was seen.
@@ -215,6 +216,7 @@ pub struct Sweep {
 
 /// How far a sweep is.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Progress {
     /// Runs that ended.
     pub done: u64,
@@ -259,7 +261,7 @@ pub fn run_sweep(
     options: &SweepSettings,
     interrupted: &AtomicBool,
     report: &(dyn Fn(Update<'_>) + Sync),
-) -> (Sweep, Vec<NodeStates>, Vec<Mildest>) {
+) -> (SweptRuns, Vec<NodeStates>, Vec<Mildest>) {
     let began = Instant::now();
     let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
     let total = deal.runs();
@@ -342,7 +344,7 @@ impl Sweeper<'_> {
     /// Adds a run of this scenario to the sweep, and to the counts that can end it early.
     fn count(
         &self,
-        sweep: &mut Sweep,
+        sweep: &mut SweptRuns,
         scenario: usize,
         cured: LastRun<'_, Made>,
         violations: &[Violation],
@@ -386,7 +388,7 @@ impl Sweeper<'_> {
     }
 
     /// Whether no further run may begin.
-    fn is_over(&self, sweep: &Sweep) -> bool {
+    fn is_over(&self, sweep: &SweptRuns) -> bool {
         self.options.failures_max.is_some_and(|most| self.failed_anew.load(Ordering::Relaxed) >= most)
             || self.has_misfit.load(Ordering::Relaxed)
             || self.interrupted.load(Ordering::Relaxed)
@@ -424,7 +426,7 @@ pub(crate) fn plan_for(named: &Named, seed: u64, plants: Plants) -> Plan {
 }
 
 /// A sweep so far, and its failures.
-type Shared = Mutex<(Sweep, Groups)>;
+type Shared = Mutex<(SweptRuns, Groups)>;
 
 /// Failures by whether they are expected, by signature, and by severity. The group without a severity has the runs of all.
 type Groups = BTreeMap<(bool, String, Option<Severity>), Failure>;
@@ -491,7 +493,7 @@ pub(crate) fn run_made(scenario: usize, outcome: &Outcome, known: Vec<KnownViola
     Run { scenario, seed, exit: outcome.exit(), digest, events, wall_ms, trouble, known }
 }
 
-impl Sweep {
+impl SweptRuns {
     fn count(&mut self, named: &Named, Made { outcome, digests, .. }: &Made) {
         self.runs += 1;
         match outcome.verdict {
@@ -547,22 +549,6 @@ impl Sweep {
             }
         }
     }
-
-    /// How the sweep ends, unless a signal ended it. One that a time limit cut short is judged by all runs that it began.
-    pub fn exit(&self) -> Exit {
-        let mut unexpected = self.failures.iter().filter(|failure| !failure.is_as_expected);
-        let liveness_only = unexpected.all(|failure| crate::check::is_liveness(&failure.property));
-        match () {
-            () if self.nondeterminism.is_some() => Exit::Nondeterminism,
-            () if self.failed > 0 && liveness_only => Exit::NoProgress,
-            () if self.failed > 0 => Exit::Violated,
-            () if self.runs == 0 || self.made.iter().any(|run| run.exit == Exit::NothingSelected) => {
-                Exit::NothingSelected
-            }
-            () if self.undecided > 0 => Exit::Undecided,
-            () => Exit::Passed,
-        }
-    }
 }
 
 /// The number of runs that take turns on a thread if another core plays nodes.
@@ -582,7 +568,7 @@ mod tests {
         let text = r#"{"about": "Calm.", "version": 1, "voters": 1}"#;
         let scenario = Scenario::parse("calm.json", text, &[]).expect("a scenario");
         let named = Named { name: "calm".to_owned(), path: "calm.json".to_owned(), scenario };
-        let shared = Shared::new((Sweep { failed: 1, ..Sweep::default() }, BTreeMap::new()));
+        let shared = Shared::new((SweptRuns { failed: 1, ..SweptRuns::default() }, BTreeMap::new()));
         let run = |is_sound: bool| {
             let _underway = RunUnderway { named: &named, seed: 7, shared: &shared };
             assert!(is_sound, "the simulator panics");

@@ -88,8 +88,8 @@ const TABLES: &[&[Explanation]] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Fact;
     use crate::check::kinds::election::Kind;
-    use crate::check::{Fact, Violation};
     use crate::ids::{Epoch, ReplicaId};
     use crate::time::Instant;
 

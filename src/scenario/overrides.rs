@@ -53,11 +53,6 @@ impl Override {
         Ok(Override { text: text.to_owned(), path, value })
     }
 
-    /// The word after `--set`.
-    pub fn text(&self) -> &str {
-        &self.text
-    }
-
     /// Puts the value into the JSON of this file, and adds the objects that are missing on its path.
     fn write_into(&self, root: &mut Value, file: &str) -> Result<(), OverrideError> {
         let mut place = root;

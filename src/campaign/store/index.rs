@@ -7,7 +7,7 @@ use std::time::Duration;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::stored::{self, Stored};
 use crate::campaign::store::{build, evidence, files};
-use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
+use crate::campaign::sweep::{SweepSettings, SweptRuns, plan_for};
 use crate::campaign::{Failure, Named, coverage, flags};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
@@ -25,7 +25,7 @@ pub const HTML: &str = stored::PAGE;
 
 /// The index of a sweep. `states` are those of its first failures, and `replay` says the line that replays a run.
 pub(crate) fn of(
-    result: &Sweep,
+    result: &SweptRuns,
     states: &[NodeStates],
     options: &SweepSettings,
     replay: &dyn Fn(&Named, u64) -> String,
@@ -79,7 +79,7 @@ pub(crate) fn of(
 }
 
 /// Whether a sweep lacks runs that its limits allowed.
-fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
+fn is_interrupted(result: &SweptRuns, options: &SweepSettings) -> bool {
     // A sweep begins no run that may take longer than the time left.
     let slowest = Duration::from_millis(result.made.iter().map(|run| run.wall_ms).max().unwrap_or(0));
     let is_late = options.time_limit.is_some_and(|limit| result.wall + slowest >= limit);
@@ -91,7 +91,7 @@ fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
 }
 
 /// The reason why a sweep has ended early, unless that was its time limit or a signal.
-pub(crate) fn stop_of(result: &Sweep, options: &SweepSettings) -> Option<Stop> {
+pub(crate) fn stop_of(result: &SweptRuns, options: &SweepSettings) -> Option<Stop> {
     if result.panicked.is_some() {
         return Some(Stop::Panic);
     }

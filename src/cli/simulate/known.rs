@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::adapters::{builds, lists};
 use crate::campaign::known::spelling::Names;
 use crate::campaign::known::{FindingList, ListedFinding, ShownBy, runs_in_words};
-use crate::campaign::{Library, Named, Sweep, SweepSettings};
+use crate::campaign::{Library, Named, SweepSettings, SweptRuns};
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
 use crate::cli::simulate::{few_lines, show};
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -95,7 +95,7 @@ fn note_misspelt(known: &mut FindingList, cores: &BTreeSet<&str>, scenarios: &[N
 }
 
 /// The known findings of a sweep, by name.
-pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding> {
+pub(crate) fn seen(result: &SweptRuns, options: &SweepSettings) -> Vec<KnownFinding> {
     let line = |finding: &ListedFinding| {
         let seen = result.known.seen.get(&finding.name)?;
         let (seed, scenario) = seen.smallest.clone();
@@ -116,7 +116,7 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
 }
 
 /// Says the known findings of a sweep in full, each with a command that shows it, and those that are gone.
-pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
+pub(crate) fn say_seen(result: &SweptRuns, options: &SweepSettings) -> Result<(), Unwritten> {
     for KnownFinding { message, name, replay, runs, seed, ticket, .. } in seen(result, options) {
         let listed = options.known.findings.iter().find(|finding| finding.name == name);
         let about = listed.map_or(String::new(), ListedFinding::description);
@@ -132,7 +132,7 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Un
 }
 
 /// The known findings of a sweep, and those that are gone, folded into at most so many lines, from two on.
-pub(super) fn within(result: &Sweep, options: &SweepSettings, lines_max: usize) -> Vec<String> {
+pub(super) fn within(result: &SweptRuns, options: &SweepSettings, lines_max: usize) -> Vec<String> {
     let mut seen = seen(result, options);
     let seen_lines = few_lines::folded(seen.iter().map(|finding| brief_line(finding, options)));
     let unseen_lines = few_lines::folded(unseen_lines(result, options));
@@ -174,7 +174,7 @@ fn window_note(listed: Option<&ListedFinding>) -> &'static str {
 }
 
 /// A line for each finding that has not occurred, although one of its scenarios had enough runs.
-fn unseen_lines(result: &Sweep, options: &SweepSettings) -> Vec<String> {
+fn unseen_lines(result: &SweptRuns, options: &SweepSettings) -> Vec<String> {
     let line = |(finding, untried): (&ListedFinding, Vec<&ShownBy>)| match untried.is_empty() {
         true => format!("GONE {}: {} should have shown it", finding.name, runs_in_words(finding.all_shown_by())),
         false => {

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::adapters::{self, runner};
+use crate::campaign::missed_steps;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::results::Remarks;
@@ -124,7 +125,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !matches!(verdict, Verdict::Violated(_))), ..flags };
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
-    warnings.join(warnings::of_steps(named, seed, missed_steps, &flags));
+    warnings.join(missed_steps::of_run(named, seed, missed_steps, &flags));
     let plan = plan_for(named, seed, plants);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);

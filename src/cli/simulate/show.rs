@@ -15,7 +15,6 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::complain;
 use crate::os::usage::{cpu_time, peak_rss_bytes};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plant::Plant;
 use crate::report::index::commands::run_words;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;

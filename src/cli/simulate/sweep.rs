@@ -19,7 +19,7 @@ use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{index, results};
 use crate::campaign::sweep::{Mildest, Update, plan_for, run_sweep};
 use crate::campaign::verdict::{self, JudgedSweep};
-use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
+use crate::campaign::{Failure, Library, Named, SweepSettings, SweptRuns, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
@@ -247,7 +247,7 @@ fn run_with_progress<'a>(
     arguments: &Arguments,
     options: &'a SweepSettings,
     interrupted: &Interrupted,
-) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
+) -> (SweptRuns, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
     let log = Mutex::new(SweepLog::new(caller, options, arguments.flags.core.consent.notices));
     let task = sweep_log::task_of(options);
     let report = |update: Update<'_>| log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update, &task);
@@ -261,7 +261,7 @@ fn run_with_progress<'a>(
 }
 
 /// Compares the known findings with the release, and notes why the sweep has stopped.
-fn keys_for_merge(result: &mut Sweep, options: &SweepSettings, interrupted: &Interrupted) -> ShardKeys {
+fn keys_for_merge(result: &mut SweptRuns, options: &SweepSettings, interrupted: &Interrupted) -> ShardKeys {
     let with_release = release::compare(result, options, interrupted.flag(), &|line| remark(line));
     let with_release = with_release.inspect_err(|why| baseline::say_uncompared(why)).unwrap_or_default();
     let (share, shares) = options.partition;
@@ -351,7 +351,7 @@ fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
 fn index_of(
     folder: &Path,
     options: &SweepSettings,
-    (result, states): (&Sweep, &[NodeStates]),
+    (result, states): (&SweptRuns, &[NodeStates]),
     kept: &[KeptFailure<'_>],
     log: &SweepLog<'_>,
 ) -> Index {

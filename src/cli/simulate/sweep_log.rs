@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::campaign::missed_steps;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
@@ -103,7 +104,7 @@ impl SweepLog<'_> {
                 self.availability.add(scenario, seed, measured, || Conditions::new(&named.scenario.plan(1, scenario)));
             }
             Update::Missed(named, seed, steps) => {
-                self.warnings.join(warnings::of_steps(named, seed, steps, &self.options.flags))
+                self.warnings.join(missed_steps::of_run(named, seed, steps, &self.options.flags))
             }
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),

@@ -9,7 +9,7 @@ use crate::adapters::builds;
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::verdict::JudgedSweep;
-use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage, main_faults, shared_state};
+use crate::campaign::{Failure, Named, SweepSettings, SweptRuns, coverage, main_faults, shared_state};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
@@ -36,7 +36,7 @@ use crate::trace::states::NodeStates;
 /// A sweep that has ended and has been judged.
 pub(super) struct Summary<'a> {
     pub options: &'a SweepSettings,
-    pub result: &'a Sweep,
+    pub result: &'a SweptRuns,
     pub judged: &'a JudgedSweep,
     /// The failures of `result`, in the order of the output.
     pub shown: &'a [ShownFailure<'a>],
@@ -161,7 +161,7 @@ impl Summary<'_> {
 }
 
 /// Says the first run that did not repeat exactly, the first that is undecided, and those that were stopped.
-fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) -> Result<(), Unwritten> {
+fn say_unsettled(result: &SweptRuns, options: &SweepSettings, log: &SweepLog<'_>) -> Result<(), Unwritten> {
     if let Some((scenario, seed, first, second)) = &result.nondeterminism {
         say(format_args!(
             "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
@@ -191,7 +191,7 @@ fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) ->
 }
 
 /// Says how the runs ended.
-fn say_totals(result: &Sweep, index: &Index) -> Result<(), Unwritten> {
+fn say_totals(result: &SweptRuns, index: &Index) -> Result<(), Unwritten> {
     say_folded(format_args!(
         "{}: {} passed, {} failed{}, {} undecided{}{}{}",
         counted(result.runs, "run"),
@@ -209,7 +209,7 @@ fn say_totals(result: &Sweep, index: &Index) -> Result<(), Unwritten> {
     ))
 }
 
-fn say_speed(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
+fn say_speed(result: &SweptRuns, cpu: Duration) -> Result<(), Unwritten> {
     let (length, unit) = match result.virtual_time.as_secs_f64() {
         seconds @ ..60.0 => (seconds, "seconds"),
         seconds @ ..3600.0 => (seconds / 60.0, "minutes"),
@@ -224,7 +224,7 @@ fn per_second(count: u64, time: Duration) -> f64 {
 }
 
 /// Says what the clusters went through, and how soon they recovered.
-fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result<(), Unwritten> {
+fn say_details(result: &SweptRuns, options: &SweepSettings, cpu: Duration) -> Result<(), Unwritten> {
     let (events, messages) = (counted(result.events, "event"), counted(result.messages, "message"));
     let (operations, rate) = (counted(result.operations, "operation"), per_second(result.events, cpu));
     say_folded(format_args!("{events}, {messages}, {operations}; {rate:.0} events per CPU-second"))?;
@@ -304,14 +304,14 @@ pub(super) fn replay_of(named: &Named, seed: u64, options: &SweepSettings) -> St
     show::replay(named, seed, &options.flags)
 }
 
-fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
+fn settle_times(result: &SweptRuns) -> Option<[f64; 3]> {
     let mut times = result.settle_times.clone();
     times.sort();
     let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64();
     (!times.is_empty()).then(|| [at(50), at(99), at(100)])
 }
 
-fn figures(result: &Sweep, options: &SweepSettings, exit: Exit, cpu: Duration) -> SweepFigures {
+fn figures(result: &SweptRuns, options: &SweepSettings, exit: Exit, cpu: Duration) -> SweepFigures {
     let (_, peak) = show::resources();
     let failure = |failure: &Failure| FailureOutput {
         as_expected: failure.is_as_expected,

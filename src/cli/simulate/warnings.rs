@@ -1,15 +1,12 @@
 //! The warnings in the output of `run`, `sweep` and `merge`.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use crate::campaign::{Named, library};
+use crate::campaign::Named;
 use crate::check::Violation;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
-use crate::outcome::missed::{MissCause, MissedStep};
-use crate::report::schema::flags::RunFlags;
-use crate::report::schema::warnings::{MissedStepLine, Warning, WarningsKey};
+use crate::report::schema::warnings::{Warning, WarningsKey};
 use crate::text::plain::{self, counted};
 
 /// The warnings of one run. The replay of each is strict, and waives the earlier ones, so that it ends at this one.
@@ -23,25 +20,6 @@ pub(super) fn of_run(named: &Named, seed: u64, found: &[Violation], replay: impl
         (found.kind().to_owned(), warning)
     };
     WarningsKey { warnings: found.iter().map(warning).collect(), ..WarningsKey::default() }
-}
-
-/// The steps of one run that have missed. A step that is repeated has the first reason of its gravest cause.
-pub(super) fn of_steps(named: &Named, seed: u64, missed: &[MissedStep], flags: &RunFlags) -> WarningsKey {
-    let has_other_core = named.scenario.cores().next().is_some();
-    let excused = has_other_core && flags.set.is_empty() && library::is_shipped(&named.scenario);
-    let places = if missed.is_empty() { Vec::new() } else { named.scenario.places_of_steps(seed) };
-    let mut by_place: BTreeMap<&String, Vec<&MissedStep>> = BTreeMap::new();
-    missed.iter().for_each(|miss| by_place.entry(&places[miss.step]).or_default().push(miss));
-    let line = |(place, misses): (&String, Vec<&MissedStep>)| {
-        let shown =
-            misses.iter().min_by_key(|miss| (Reverse(miss.cause), miss.step)).expect("invariant: it has missed");
-        let in_vain = BTreeSet::from_iter(misses.iter().filter(|it| it.is_in_vain()).map(|it| it.step));
-        let repetitions = places.iter().filter(|other| *other == place).count();
-        let runs_in_vain = u64::from(2 * in_vain.len() > repetitions || shown.cause == MissCause::Text);
-        let (why, scenario) = (shown.why.clone(), named.path.clone());
-        (place.clone(), MissedStepLine { why, cause: shown.cause, excused, runs: 1, runs_in_vain, scenario, seed })
-    };
-    WarningsKey { missed_steps: by_place.into_iter().map(line).collect(), ..WarningsKey::default() }
 }
 
 /// Prints the steps that need a change, and each kind of warning with its replay line. `runs_of` has the number of runs of each
