@@ -173,12 +173,13 @@ pub mod report {
 pub mod scenario {
     pub use crate::scenario::Fault;
     pub use crate::scenario::core_settings::with_setting;
+    pub use crate::scenario::drawn::NODES_MAX;
     pub use crate::scenario::drawn::{Decisions, DefaultDraw, Plan};
     pub use crate::scenario::keys::{
         ACTION_OPTIONS, ACTIONS, CHOICES, CONDITION, DECISION, EXPECT, READS, SCENARIO, STEP, STREAMS, TARGETS, WORK,
         families, faults, is_stream, settings, words, work_kinds,
     };
-    pub use crate::scenario::scenario::{NODES_MAX, VOTERS_MAX};
+    pub use crate::scenario::scenario::VOTERS_MAX;
     pub use crate::scenario::settings::SETTINGS;
     pub use crate::scenario::text::{parse_duration, parse_rate, parse_ratio, parse_signed};
     pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};

@@ -11,7 +11,7 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 
 use serde_json::Value;
 
-use crate::adapters::build::built_in::{KNOWN, all_sources};
+use crate::adapters::build::source_files::{KNOWN, all_sources};
 use crate::adapters::name::{CoreName, Origin};
 use crate::sim::adapter_protocol::core::split_settings;
 use crate::sim::adapter_protocol::messages::Hello;

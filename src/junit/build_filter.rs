@@ -1,6 +1,6 @@
 //! Applies the settings by which a build selects its tests, and names the setting that leaves a test out.
 
-use crate::adapters::build::junit::project::Filter;
+use crate::adapters::build::junit::description::Filter;
 use crate::junit::leaves::Leaf;
 use crate::junit::matcher::{self, Matcher};
 use crate::junit::pattern::{self, Pattern};

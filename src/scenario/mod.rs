@@ -30,6 +30,7 @@ mod idle_steps;
 pub(crate) mod json;
 pub(crate) mod kept;
 pub(crate) mod keys;
+pub(crate) mod names;
 pub(crate) mod node_settings;
 pub(crate) mod outages;
 pub(crate) mod overrides;

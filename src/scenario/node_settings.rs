@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::scenario::drawn::{Plan, Settings};
+use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::reader::{Node, Reader};
-use crate::scenario::settings::{FETCH_MAX_WAIT, SETTINGS, Setting, Unit};
+use crate::scenario::settings::{FETCH_MAX_WAIT, SETTINGS, Setting, Settings, Unit};
 
 /// By the id of a node: its own timeouts in nanoseconds, by their names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -6,13 +6,12 @@
 use std::ops::Range;
 
 use crate::scenario::core_settings::{split_settings, with_defaults};
-use crate::scenario::drawn::Plan;
+use crate::scenario::drawn::{NODES_MAX, Plan};
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::keys;
+use crate::scenario::names::{check_name, read_core};
 use crate::scenario::reader::{Node, Reader, optional};
-use crate::scenario::scenario::{NODES_MAX, read_core};
-use crate::scenario::steps::check_name;
 
 /// Nodes that run the same program.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,25 +10,25 @@ use crate::plant::{Plant, Plants};
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
-use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
+use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, NODES_MAX, Plan};
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::expect::read_expect;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::kept::Kept;
+use crate::scenario::names::read_core;
 use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::outages::read_threshold;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
-use crate::scenario::roles;
-use crate::scenario::settings::{SETTINGS, Unit};
+use crate::scenario::settings::{SETTINGS, Settings, Unit};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::sweep_keys::{SweepKeys, Turns};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
-use crate::scenario::{Fault, core_settings, keys, repeats, voter_rules};
+use crate::scenario::{Fault, core_settings, keys, repeats, roles, voter_rules};
 
 pub use crate::scenario::workload::CLIENTS_MAX;
 
@@ -481,13 +481,6 @@ fn read_cores(reader: &Reader<'_>, node: &Node<'_>, nodes: u32) -> Result<BTreeM
     Ok(cores)
 }
 
-pub(super) fn read_core(reader: &Reader<'_>, node: &Node<'_>) -> Result<String, ScenarioError> {
-    match node.as_text() {
-        Some(core) if !core.trim().is_empty() => Ok(core.to_owned()),
-        _ => Err(reader.wrong(node, "the name or the command of a core")),
-    }
-}
-
 fn read_settings(reader: &Reader<'_>, node: &Node<'_>) -> Result<Settings, ScenarioError> {
     let object = reader.object(node, &keys::settings())?;
     let mut settings = Settings::default();
@@ -558,9 +551,6 @@ const VERSION: u64 = 1;
 
 /// How long faults run unless the scenario says otherwise.
 const DURATION: Duration = Duration::from_secs(30);
-
-/// Most nodes of a cluster, observers included.
-pub const NODES_MAX: u32 = 16;
 
 /// Most voters.
 pub const VOTERS_MAX: u64 = 9;

@@ -3,8 +3,46 @@
 use std::time::Duration;
 
 use crate::log::producers::PRODUCERS_MAX;
-use crate::scenario::drawn::Settings;
 use crate::scenario::text::show_duration;
+
+/// Timeouts, sizes and limits of every node and of the world.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Settings {
+    pub election_timeout: Duration,
+    pub fetch_timeout: Duration,
+    pub election_backoff_max: Duration,
+    pub request_timeout: Duration,
+    pub retry_backoff: Duration,
+    pub fetch_max_wait: Duration,
+    pub fetch_bytes_max: usize,
+    pub log_tail_bytes: usize,
+    pub segment_bytes: u64,
+    pub preallocate_bytes: u64,
+    pub recovery_point_bytes: usize,
+    /// One-way network latency: least and most.
+    pub latency: (Duration, Duration),
+    /// Duration of a sync: least and most.
+    pub sync: (Duration, Duration),
+    /// Duration of a read of records that are no longer in memory: least and most.
+    ///
+    /// Half of the reads above 200us return the bytes from the time when they began. Reads that begin after the faults
+    /// take at most 200us. If the range reaches 600ms, the reads for the examiner's last request take 600ms.
+    pub read: (Duration, Duration),
+    /// Largest drift of a clock, parts per million.
+    pub drift_ppm: u32,
+    /// Listeners of each node. Clients connect to the last one.
+    pub listeners: usize,
+    /// Connections that a node serves at once.
+    pub connections_max: usize,
+    /// Idempotent producers that a node remembers.
+    pub producers_max: usize,
+    /// So many voters, from node 0 on, offer other nodes only older versions of the quorum's APIs. A number above
+    /// that of the voters means all of them. Voters with another core keep their own versions.
+    pub old_voters: usize,
+    /// The newest version of Fetch that they offer. With 17 they offer version 1 of Vote, BeginQuorumEpoch and
+    /// EndQuorumEpoch (KIP-853). Below 17 they offer version 0, and each new connection needs a second ApiVersions request.
+    pub old_fetch_version: usize,
+}
 
 /// The unit of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::scenario::core_settings::is_switch;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
+use crate::scenario::names::check_name;
 use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::roles::{self, Role};
 use crate::scenario::script::impairment::{Entry, Receiver};
@@ -439,15 +439,6 @@ fn check_size(reader: &Reader<'_>, node: &Node<'_>, what: &str) -> Result<(), Sc
         return Err(reader.refuse(node, format!("{what} of {bytes} bytes"), format!("at most {STEP_BYTES_MAX}")));
     }
     Ok(())
-}
-
-/// Refuses a name that cannot stand for nodes in a step.
-pub(super) fn check_name(reader: &Reader<'_>, name: &str, value: &Node<'_>) -> Result<(), ScenarioError> {
-    if name.starts_with(|first: char| first.is_ascii_lowercase()) && is_switch(name) && !keys::TARGETS.contains(&name) {
-        return Ok(());
-    }
-    let expected = format!("a lower-case word other than {}", either(keys::TARGETS));
-    Err(reader.refuse(value, format!("the name {name:?}"), expected))
 }
 
 /// Whether a value looks like the pairs of a fault of links. Lists of nodes may hold lists, but need not.

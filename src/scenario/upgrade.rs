@@ -8,8 +8,8 @@ use crate::scenario::draw::Draws;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::keys;
+use crate::scenario::names::read_core;
 use crate::scenario::reader::{DAY, Node, Reader};
-use crate::scenario::scenario::read_core;
 use crate::scenario::text::show_duration;
 
 /// The upgrade of a run. It concerns the nodes that begin with another core than kraftbed's.

@@ -7,17 +7,16 @@ use std::io::Write;
 use std::time::Duration;
 
 use crate::scenario::decisions::{rows, write_decisions};
-use crate::scenario::drawn::{Decisions, Expect, Plan, Settings, Work};
+use crate::scenario::drawn::{Decisions, Expect, Plan, Work};
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::json::{Shape, Value};
-use crate::scenario::keys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::OperatorKeys;
-use crate::scenario::roles;
 use crate::scenario::scenario::{OTHERWISE, Scenario};
 use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, WatermarkScope};
-use crate::scenario::settings::{SETTINGS, Unit};
+use crate::scenario::settings::{SETTINGS, Settings, Unit};
 use crate::scenario::text::{show_duration, show_rate};
+use crate::scenario::{keys, roles};
 
 impl Plan {
     /// The resolved scenario.

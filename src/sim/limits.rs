@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use crate::node::start::longest_fetch_timeout;
-use crate::scenario::drawn::{Plan, Settings};
+use crate::scenario::drawn::Plan;
+use crate::scenario::settings::Settings;
 
 /// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
 pub(crate) fn prompt(plan: &Plan) -> Duration {

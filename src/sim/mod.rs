@@ -73,4 +73,4 @@ pub use runner::RunOptions;
 pub use world::finish::Finished;
 
 /// The most nodes in one world, observers included.
-pub const NODES_MAX: usize = crate::scenario::scenario::NODES_MAX as usize;
+pub const NODES_MAX: usize = crate::scenario::drawn::NODES_MAX as usize;

@@ -9,8 +9,8 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Component, Path};
 
-use crate::adapters::build::built_in;
 use crate::adapters::build::cache::sha256;
+use crate::adapters::build::source_files;
 use crate::adapters::shipped::Adapter;
 
 /// The part of a project that its author need not change. All paths begin at the project's folder.
@@ -45,7 +45,8 @@ impl KitCopy {
             Adapter::JvmKit => ("java-server-example", "jvm-kit", "jvm-kit/kraftbed.sum"),
             Adapter::Rust | Adapter::Kafka(_) => return None,
         };
-        let files = built_in::files(example, adapter).into_iter().filter(|(file, _)| Path::new(file).starts_with(path));
+        let files =
+            source_files::files(example, adapter).into_iter().filter(|(file, _)| Path::new(file).starts_with(path));
         Some(KitCopy { path, list, files: files.collect() })
     }
 

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
 
-use crate::adapters::build::built_in::{self, BESIDE_KIT};
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::source_files::BESIDE_KIT;
+use crate::adapters::build::{cache, source_files, tool};
 use crate::adapters::name::{self, CoreName, Origin};
 use crate::adapters::shipped::{Adapter, Package, Shipped};
 use crate::progress::Task;
@@ -51,7 +51,7 @@ pub(in crate::adapters) fn build(core: CoreName<'_>, counters: Counters, tell: &
     let find = |(package, origin)| Source::find(adapter, package, origin).map(|source| (package, source));
     let counted = if counters == Counters::With { core.shipped.measured.code } else { &[] };
     let build = Build { adapter, counted, library: package.as_ref().zip(core.origin).map(find).transpose()? };
-    let (root, files) = (cache::root(tell)?, built_in::files(name, adapter));
+    let (root, files) = (cache::root(tell)?, source_files::files(name, adapter));
     let recipe = format!("{name}-{}", build.hash(&files));
     let sources = |place: &Path| adapter.kit().map_or(place.to_owned(), |_| place.join(BESIDE_KIT));
     let add = || {

@@ -1,5 +1,7 @@
 //! The options of a search for a smaller scenario, and its progress.
 
+use std::time::Duration;
+
 /// How to make a failure smaller.
 #[derive(Clone, Copy, Debug)]
 pub struct ShrinkOptions {
@@ -19,3 +21,6 @@ pub struct Progress {
     /// The size of the scenario: its nodes, clients, faults, actions and decisions together.
     pub parts: u64,
 }
+
+/// The time of one search, unless a flag says otherwise. Only a slow core needs so long for its events.
+pub(crate) const USUAL_TIME_LIMIT: Duration = Duration::from_secs(600);

@@ -9,10 +9,10 @@ use crate::campaign::shrinker::trials::Failed;
 use crate::client::Kind;
 use crate::client::work::Reads;
 use crate::scenario::Fault;
-use crate::scenario::drawn::{Decisions, DefaultDraw, Plan, Settings};
+use crate::scenario::drawn::{Decisions, DefaultDraw, Plan};
 use crate::scenario::quorum_keys::QuorumKeys;
 use crate::scenario::script::{Action, Moment, Step, Target, Trigger};
-use crate::scenario::settings::SETTINGS;
+use crate::scenario::settings::{SETTINGS, Settings};
 use crate::sim::cluster::faults::enacted::TimedAction;
 
 /// One kind of simplification.

@@ -8,7 +8,7 @@ use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::stored::Stored;
 use crate::cli::shared::numbers;
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::{baseline, core_limits, show, sweep};
+use crate::cli::simulate::{baseline, core_limits, show};
 use crate::digest::Digest;
 
 /// Arguments of `junit`.
@@ -53,7 +53,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_parser = |text: &str| Date::try_from(text.to_owned()))]
     date: Option<Date>,
     /// The number of runs with delays for each test, after its run without delays. [default: 20]
-    #[arg(long, value_name = "RUNS", value_parser = sweep::parse_seeds)]
+    #[arg(long, value_name = "RUNS", value_parser = numbers::parse_seeds)]
     pub seeds: Option<u64>,
     /// The first seed: decimal, 0x…, or a git hash. [default: 1]
     #[arg(long, value_parser = show::parse_seed)]
@@ -62,7 +62,7 @@ pub(crate) struct Arguments {
     #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
     pub partition: Share,
     /// Repeat this share of the passed runs in another JVM, and compare them. [default: 0.05]
-    #[arg(long, value_parser = sweep::parse_ratio, value_name = "RATIO")]
+    #[arg(long, value_parser = numbers::parse_ratio, value_name = "RATIO")]
     pub check_determinism: Option<(u64, u64)>,
     /// The number of JVMs that run tests. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs)]
@@ -150,6 +150,11 @@ impl Arguments {
     pub fn folder(&self) -> PathBuf {
         self.index.clone().unwrap_or_else(|| self.partition.folder(Stored::TESTS.folder))
     }
+}
+
+/// The command with these words, for this code.
+pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
+    format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::current_flags().words())
 }
 
 /// The longest class path that a replay line spells out.

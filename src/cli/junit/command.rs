@@ -12,15 +12,15 @@ use crate::adapters::build::junit::program::Program;
 use crate::adapters::build::junit::subject::Subject;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::stored::Stored;
-use crate::cli::junit::arguments::Arguments;
+use crate::cli::junit::arguments::{Arguments, replay_line};
 use crate::cli::junit::modules::Selected;
 use crate::cli::junit::replay::Replay;
 use crate::cli::junit::{shrink, summary};
 use crate::cli::shared::numbers;
+use crate::cli::shared::numbers::{parse_ratio, parse_seeds};
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_lines};
-use crate::cli::simulate::sweep::{parse_ratio, parse_seeds};
-use crate::cli::simulate::{code_coverage, core_limits, environment, show};
+use crate::cli::simulate::{code_coverage, environment, show};
 use crate::junit::discovery::Found;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Jvm;
@@ -83,11 +83,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         (Some(_), _) => Err(format!("the patterns select {count} tests; --seed replays one").into()),
     }
-}
-
-/// The command with these words, for this code.
-pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
-    format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::current_flags().words())
 }
 
 fn list(arguments: &Arguments, selected: &Selected) -> Result<(), Unwritten> {

@@ -7,15 +7,14 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::adapters::build::junit::program::Program;
+use crate::campaign::shrinker::options::USUAL_TIME_LIMIT;
 use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::outputs;
-use crate::cli::junit::arguments::{Arguments, LOG_LEVEL};
-use crate::cli::junit::command::replay_line;
+use crate::cli::junit::arguments::{Arguments, LOG_LEVEL, replay_line};
 use crate::cli::junit::modules;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::consent;
-use crate::cli::simulate::shrink::USUAL_TIME_LIMIT;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Request;
 use crate::junit::results::{Trouble, Verdict};

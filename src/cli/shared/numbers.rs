@@ -68,6 +68,27 @@ pub(crate) fn with_negative_values(command: Command) -> Command {
     command.mut_args(allow).mut_subcommands(with_negative_values)
 }
 
+pub(in crate::cli) fn parse_seeds(text: &str) -> Result<u64, String> {
+    text.parse().map_err(|_| format!("\"{text}\" is no number of runs: expected 0 to {}", u64::MAX))
+}
+
+/// A ratio from 0 to 1 as numerator and denominator.
+pub(in crate::cli) fn parse_ratio(text: &str) -> Result<(u64, u64), String> {
+    let wrong =
+        || format!("\"{text}\" is no ratio: expected a number from 0 to 1, such as 0.05, with up to 6 decimals");
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    if fraction.len() > 6 {
+        return Err(wrong());
+    }
+    let whole: u64 = whole.parse().map_err(|_| wrong())?;
+    let millionths: u64 = format!("{fraction:0<6}").parse().map_err(|_| wrong())?;
+    match whole {
+        0 => Ok((millionths, MILLION)),
+        1 if millionths == 0 => Ok((MILLION, MILLION)),
+        _ => Err(wrong()),
+    }
+}
+
 fn expected<T: Display>(range: &RangeInclusive<T>) -> String {
     format!("expected a whole number from {} to {}", range.start(), range.end())
 }
@@ -75,3 +96,5 @@ fn expected<T: Display>(range: &RangeInclusive<T>) -> String {
 fn expected_duration(least: &str) -> String {
     format!("expected a duration from {least} to {DURATION_MAX}, such as 500ms or 1.5s")
 }
+
+const MILLION: u64 = 1_000_000;

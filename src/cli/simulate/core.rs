@@ -9,8 +9,8 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::build::artifact;
 use crate::adapters::build::junit::application;
-use crate::adapters::build::jvm_kit;
 use crate::adapters::build::kafka::source;
 use crate::adapters::check::{Played, RuleResult, SEED, check, rule_of};
 use crate::adapters::name::{self, Kafka, Origin};
@@ -122,7 +122,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Action::New(arguments) => core_new::run(arguments),
         Action::Update { folder } => core_update::run(folder),
         Action::Maven { repository, application } => {
-            let kit = if *application { jvm_kit::Artifact::Application } else { jvm_kit::Artifact::Server };
+            let kit = if *application { artifact::Artifact::Application } else { artifact::Artifact::Server };
             say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository, &|line| remark(line))?))?;
             Ok(Exit::Passed)
         }

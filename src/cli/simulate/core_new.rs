@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
-use crate::adapters::build::jvm_kit::Artifact;
+use crate::adapters::build::artifact::Artifact;
 use crate::adapters::build::kit_copy::KitCopy;
-use crate::adapters::build::{built_in, jvm_kit};
+use crate::adapters::build::{artifact, source_files};
 use crate::adapters::shipped::Adapter;
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::{remark, say};
@@ -90,8 +90,8 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let further = if artifact.is_some() { " and the kit's Maven artifact" } else { "" };
     if let Some(artifact) = artifact {
-        let version = artifact.publish(&folder.join(jvm_kit::REPOSITORY), &|line| remark(line))?;
-        sources.iter_mut().for_each(|(_, text)| *text = text.replace(jvm_kit::ANY_VERSION, &version));
+        let version = artifact.publish(&folder.join(artifact::REPOSITORY), &|line| remark(line))?;
+        sources.iter_mut().for_each(|(_, text)| *text = text.replace(artifact::ANY_VERSION, &version));
     }
     if !matches!(kit, Kit::PlainPython | Kit::PlainGo | Kit::PlainRust) && !folder.join(ignored.0).exists() {
         sources.push((ignored.0.to_owned(), format!("{}\n/sim-results/\n/target/\n", ignored.1)));
@@ -127,7 +127,7 @@ fn template(folder: &Path, kit: Kit) -> Template {
             command: Some(word("raft/core")),
         },
         Kit::JavaServer => Template {
-            sources: built_in::files("java-server-example", Adapter::JvmKit)
+            sources: source_files::files("java-server-example", Adapter::JvmKit)
                 .into_iter()
                 .filter(|(path, _)| path.starts_with("server/"))
                 .collect(),
@@ -136,7 +136,7 @@ fn template(folder: &Path, kit: Kit) -> Template {
             command: Some(word("server/target/kraftbed/core")),
         },
         Kit::KafkaApplication => Template {
-            sources: built_in::sources("application-example")
+            sources: source_files::sources("application-example")
                 .iter()
                 .map(|&(path, text)| (path.into(), text.into()))
                 // Maven ends before the optimizing compiler pays off.
@@ -178,5 +178,5 @@ fn template(folder: &Path, kit: Kit) -> Template {
 }
 
 fn sources(example: &str, adapter: Adapter) -> Vec<(String, String)> {
-    built_in::files(example, adapter).into_iter().chain(KitCopy::of(adapter).map(|kit| kit.list())).collect()
+    source_files::files(example, adapter).into_iter().chain(KitCopy::of(adapter).map(|kit| kit.list())).collect()
 }

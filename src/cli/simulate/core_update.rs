@@ -4,7 +4,8 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
-use crate::adapters::build::jvm_kit::{self, Artifact};
+use crate::adapters::build::artifact;
+use crate::adapters::build::artifact::Artifact;
 use crate::adapters::build::kit_copy::{KitCopy, Step};
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::{remark, say};
@@ -15,7 +16,7 @@ use crate::text::plain::{self, counted};
 pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
     let kits = KitCopy::all_in(project);
     let mut artifacts = vec![Artifact::Server, Artifact::Application];
-    artifacts.retain(|artifact| !artifact.versions_in(&project.join(jvm_kit::REPOSITORY)).is_empty());
+    artifacts.retain(|artifact| !artifact.versions_in(&project.join(artifact::REPOSITORY)).is_empty());
     if kits.is_empty() && artifacts.is_empty() {
         let expected = "a folder of `core new` with go-kit, kit-repository, jvm-kit, tokio-kit or conversation.py";
         return Err(format!("found no kit in {}; expected {expected}", project.display()).into());
@@ -38,7 +39,7 @@ pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
 
 /// Adds this program's version of the artifact, and names it in the build files in place of the former versions.
 fn update_artifact(project: &Path, artifact: Artifact) -> Result<(), Box<dyn Error>> {
-    let repository = project.join(jvm_kit::REPOSITORY);
+    let repository = project.join(artifact::REPOSITORY);
     let (former, version) = (artifact.versions_in(&repository), artifact.publish(&repository, &|line| remark(line))?);
     say(format_args!("{} has kraftbed:{}:{version}", plain::line(repository.display()), artifact.name()))?;
     let names = ["pom.xml", "build.gradle", "build.gradle.kts"].into_iter();

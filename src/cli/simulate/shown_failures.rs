@@ -1,13 +1,25 @@
 //! The run by which a sweep shows each group of failures: the smallest seed among those with the mildest faults.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
 use crate::campaign::sweep::Mildest;
-use crate::campaign::{Failure, SweepSettings};
-use crate::cli::simulate::sweep_summary::{KeptFailure, replay};
+use crate::campaign::{Failure, Named, SweepSettings};
+use crate::cli::simulate::show;
 use crate::report::index::Index;
+use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::mildest::{MildestKey, MildestLine};
+use crate::trace::states::NodeStates;
+
+/// A failure of a sweep, and the result of its smallest seed.
+pub(super) struct KeptFailure<'a> {
+    pub failure: &'a Failure,
+    pub states: &'a NodeStates,
+    /// `None` if the result has not been written.
+    pub folder: Option<PathBuf>,
+    /// The same run with metadata in order.
+    pub ordered: Option<OrderedRun>,
+}
 
 /// A group of failures, and the run that shows it.
 pub(super) struct ShownFailure<'a> {
@@ -52,4 +64,14 @@ pub(super) fn key(shown: &[ShownFailure<'_>], index: &Index, options: &SweepSett
     let mut key = MildestKey::default();
     key.join(shown.iter().filter_map(line));
     key
+}
+
+/// The command that shows the failure with its smallest seed.
+pub(super) fn replay(failure: &Failure, options: &SweepSettings) -> String {
+    replay_of(&failure.named, failure.seed, options)
+}
+
+/// The command that repeats a run of the sweep.
+pub(super) fn replay_of(named: &Named, seed: u64, options: &SweepSettings) -> String {
+    show::replay(named, seed, &options.flags)
 }

@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 use crate::adapters::processes::limits;
 use crate::adapters::{self, builds};
 use crate::campaign::shrinker::demands::is_demand;
+use crate::campaign::shrinker::options::USUAL_TIME_LIMIT;
 use crate::campaign::shrinker::simplifications::parts_in_words;
 use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
 use crate::campaign::store::files::WriteError;
@@ -222,6 +223,3 @@ pub(super) fn replay_of_smaller<'a>(file: &Path, flags: &RunFlags, cores: impl I
 pub(crate) fn usual_events_max(plan: &Plan) -> u64 {
     if plan.cores.is_empty() { 20_000_000 } else { 5_000_000 }
 }
-
-/// The time of one search, unless a flag says otherwise. Only a slow core needs so long for its events.
-pub(crate) const USUAL_TIME_LIMIT: Duration = Duration::from_secs(600);

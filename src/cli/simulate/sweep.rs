@@ -11,7 +11,7 @@ use crate::adapters::builds;
 use crate::adapters::processes::pool;
 use crate::campaign::admission::order::DEFAULT_SEED_BASE;
 use crate::campaign::library::LeftOut;
-use crate::campaign::shrinker::ShrinkOptions;
+use crate::campaign::shrinker::{ShrinkOptions, options};
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::results::Remarks;
@@ -22,14 +22,15 @@ use crate::campaign::verdict::{self, JudgedSweep};
 use crate::campaign::{Failure, Library, Named, SweepSettings, SweptRuns, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
+use crate::cli::shared::numbers::{parse_ratio, parse_seeds};
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
 use crate::cli::simulate::code_coverage::{self, Measurement};
 use crate::cli::simulate::selection::KEPT;
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::shown_failures::{self, ShownFailure};
+use crate::cli::simulate::shown_failures::{self, KeptFailure, ShownFailure, replay, replay_of};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
-use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
+use crate::cli::simulate::sweep_summary::Summary;
 use crate::cli::simulate::{baseline, environment, left_out, real, run_flags, selection, show, shrink};
 use crate::os::usage::{cpu_time, descendants_cpu_time};
 use crate::outcome::Exit;
@@ -495,7 +496,7 @@ fn make_smaller(
         let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
         let plan = plan_for(&failure.named, failure.seed, options.plants);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::usual_events_max(&plan) };
-        let Ok(shrunk) = shrink::search_smaller(&plan, &search, shrink::USUAL_TIME_LIMIT, interrupted) else {
+        let Ok(shrunk) = shrink::search_smaller(&plan, &search, options::USUAL_TIME_LIMIT, interrupted) else {
             continue;
         };
         shrink::write_smaller(&shrunk.text, folder, None)?;
@@ -533,32 +534,9 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
 }
 
-pub(in crate::cli) fn parse_seeds(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| format!("\"{text}\" is no number of runs: expected 0 to {}", u64::MAX))
-}
-
 fn parse_limit(text: &str) -> Result<Duration, String> {
     numbers::duration(text).map_err(|why| format!("\"{text}\" is no time limit: {why}"))
 }
 
-/// A ratio from 0 to 1 as numerator and denominator.
-pub(in crate::cli) fn parse_ratio(text: &str) -> Result<(u64, u64), String> {
-    let wrong =
-        || format!("\"{text}\" is no ratio: expected a number from 0 to 1, such as 0.05, with up to 6 decimals");
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    if fraction.len() > 6 {
-        return Err(wrong());
-    }
-    let whole: u64 = whole.parse().map_err(|_| wrong())?;
-    let millionths: u64 = format!("{fraction:0<6}").parse().map_err(|_| wrong())?;
-    match whole {
-        0 => Ok((millionths, MILLION)),
-        1 if millionths == 0 => Ok((MILLION, MILLION)),
-        _ => Err(wrong()),
-    }
-}
-
 /// Each job of a test has two JVMs of its own, whose start costs as much as several runs.
 const TEST_RUNS_PER_JOB: u64 = 6;
-
-const MILLION: u64 = 1_000_000;

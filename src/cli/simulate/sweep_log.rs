@@ -13,7 +13,7 @@ use crate::campaign::{Named, Progress, SweepSettings};
 use crate::cli::shared::detail::Notices;
 use crate::cli::shared::progress;
 use crate::cli::shared::stdout::{complain_lines, remark};
-use crate::cli::simulate::sweep_summary::replay_of;
+use crate::cli::simulate::shown_failures::replay_of;
 use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
 use crate::progress::Task;

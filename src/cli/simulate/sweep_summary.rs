@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 use std::os::unix::ffi::OsStrExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use crate::adapters::builds;
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::verdict::JudgedSweep;
-use crate::campaign::{Failure, Named, SweepSettings, SweptRuns, coverage, main_faults, shared_state};
+use crate::campaign::{Failure, SweepSettings, SweptRuns, coverage, main_faults, shared_state};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
-use crate::cli::simulate::shown_failures::ShownFailure;
+use crate::cli::simulate::shown_failures::{KeptFailure, ShownFailure, replay};
 use crate::cli::simulate::sweep_log::{Caller, SweepLog};
 use crate::cli::simulate::{assertions, baseline, code_coverage, few_lines, headlines, known, show, shrink, warnings};
 use crate::outcome::Exit;
@@ -22,7 +22,6 @@ use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Run};
-use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepFigures, SweepOutput, UndecidedRun};
@@ -31,7 +30,6 @@ use crate::sim::RunOptions;
 use crate::sim::adapter_protocol::features::Feature;
 use crate::text::plain;
 use crate::text::plain::counted;
-use crate::trace::states::NodeStates;
 
 /// A sweep that has ended and has been judged.
 pub(super) struct Summary<'a> {
@@ -45,16 +43,6 @@ pub(super) struct Summary<'a> {
     /// The processor time of the runs, with that of the cores' processes.
     pub cpu: Duration,
     pub detail: Detail,
-}
-
-/// A failure of a sweep, and the result of its smallest seed.
-pub(super) struct KeptFailure<'a> {
-    pub failure: &'a Failure,
-    pub states: &'a NodeStates,
-    /// `None` if the result has not been written.
-    pub folder: Option<PathBuf>,
-    /// The same run with metadata in order.
-    pub ordered: Option<OrderedRun>,
 }
 
 impl KeptFailure<'_> {
@@ -292,16 +280,6 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
     let among = milder.map_or(String::new(), |it| format!(" of {}", it.severity.words(it.failure.count)));
     let counts = format!("{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest{among}\n");
     format!("{told}{smaller}{keep}{kind}{}", plain::folded(&counts))
-}
-
-/// The command that shows the failure with its smallest seed.
-pub(super) fn replay(failure: &Failure, options: &SweepSettings) -> String {
-    replay_of(&failure.named, failure.seed, options)
-}
-
-/// The command that repeats a run of the sweep.
-pub(super) fn replay_of(named: &Named, seed: u64, options: &SweepSettings) -> String {
-    show::replay(named, seed, &options.flags)
 }
 
 fn settle_times(result: &SweptRuns) -> Option<[f64; 3]> {

@@ -2,10 +2,11 @@
 //! needs them.
 
 use crate::history::availability::{Attempt, Ending};
-use crate::history::format::jepsen::is_reason;
+use crate::history::format::error_words::is_reason;
+use crate::history::format::event::Event;
 use crate::history::format::missing_keys;
 use crate::history::format::names::{NOTHING, Values};
-use crate::history::format::pair::{Event, Kind, OperationKind};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::time::Instant;
 
 /// An operation in Jepsen's events. A compare-and-set that fails without an error has an answer: it found another value. So has an

@@ -3,10 +3,13 @@
 //! The readers take `delete` for `remove`, the operation of a set. The other operations of the history decide which one is meant.
 
 use crate::history::Model;
-use crate::history::format::jepsen::is_reason;
+use crate::history::format::error_words::is_reason;
+use crate::history::format::event::Event;
 use crate::history::format::names::{Form, NOTHING};
-use crate::history::format::pair::{Event, Kind, OperationKind, Recording, is_keyed};
+use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::pair::is_keyed;
 use crate::history::format::parse_error::Bad;
+use crate::history::format::recording::Recording;
 use crate::history::name::NIL;
 
 /// The write that a `remove` stands for in a history with these operations; `None` if it removes an element of a set. Each

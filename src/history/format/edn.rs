@@ -410,6 +410,14 @@ fn unit(text: &str, at: usize) -> Result<(u32, &str), Bad> {
     Ok((unit.ok_or_else(wrong)?, &text[4..]))
 }
 
+/// The one value that a text is.
+pub(in crate::history::format) fn value(text: &str, syntax: Syntax, values: &mut Values) -> Option<Form> {
+    let boundless = Allowance::boundless();
+    let mut cursor = Cursor::new(text.as_bytes(), 0, syntax, &boundless);
+    let form = cursor.form(values).ok()?;
+    (cursor.peek().ok()?.is_none()).then_some(form)
+}
+
 /// Bytes at which a token ends.
 const ENDS: [bool; 256] = {
     let mut ends = [false; 256];

@@ -6,13 +6,15 @@ use std::mem::take;
 use crate::history::availability::Attempt;
 use crate::history::format::allowance::Allowance;
 use crate::history::format::body::Body;
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::edn::{Cursor, Syntax, value};
+use crate::history::format::event::Event;
 use crate::history::format::jepsen_log::Style;
 use crate::history::format::meanings::{Ambiguous, Reading};
-use crate::history::format::names::{Form, Values};
+use crate::history::format::names::Values;
 use crate::history::format::nemesis::Fault;
-use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
+use crate::history::format::recording::Recording;
 use crate::history::format::skipped::Skipped;
 use crate::history::format::text::decode;
 use crate::history::format::{
@@ -258,14 +260,6 @@ fn dialect(format: Format, hints: &Hints) -> Dialect {
 /// Whether a text is one value, as one format or another writes it.
 pub fn is_value(text: &str) -> bool {
     [Syntax::Edn, Syntax::Json].into_iter().any(|syntax| value(text, syntax, &mut Values::default()).is_some())
-}
-
-/// The one value that a text is.
-pub(in crate::history::format) fn value(text: &str, syntax: Syntax, values: &mut Values) -> Option<Form> {
-    let boundless = Allowance::boundless();
-    let mut cursor = Cursor::new(text.as_bytes(), 0, syntax, &boundless);
-    let form = cursor.form(values).ok()?;
-    (cursor.peek().ok()?.is_none()).then_some(form)
 }
 
 /// How a file is written, from how it begins.

@@ -9,15 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::history::format::allowance::Allowance;
 use crate::history::format::body::{Body, pass_colon};
 use crate::history::format::edn::{Cursor, Syntax};
-use crate::history::format::elsewhere;
-use crate::history::format::logs::{self, Asked, LogEvent};
-use crate::history::format::missing_keys;
-use crate::history::format::names::{Form, NOTHING, Values};
+use crate::history::format::event::{Asked, Event, LogEvent, UNTIMED};
+use crate::history::format::names::{Form, NOTHING};
 use crate::history::format::number::{integer, natural};
-use crate::history::format::pair::{Event, Kind, OperationKind, Recording, UNTIMED};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
-use crate::history::format::refusals;
+use crate::history::format::recording::Recording;
 use crate::history::format::skipped::SkippedKind;
+use crate::history::format::{elsewhere, logs, missing_keys, refusals};
 use crate::history::name::{NIL, Name};
 
 /// Reads the events of a file; also whether keys stand beside values.
@@ -372,22 +371,3 @@ const FOUND: &str = "found";
 
 /// The kinds of events, for an error.
 pub const KINDS: &str = ":invoke, :ok, :fail or :info";
-
-/// Whether a compare-and-set that failed with this error found another value. Other errors say that it never got so far.
-pub fn is_refusal(error: &str) -> bool {
-    let word = error.trim_start_matches(['[', ':']);
-    error == "22" || is_blank(error) || REFUSALS.iter().any(|refusal| word.starts_with(refusal))
-}
-
-/// Tables write NaN, or an empty text, where there is no error.
-pub(super) fn is_blank(error: &str) -> bool {
-    matches!(error, "" | "NaN" | "\"\"")
-}
-
-/// The errors of Jepsen's tests of etcd, of Hazelcast, and of Dgraph and Aerospike; and error 22 of Maelstrom with its name.
-const REFUSALS: [&str; 5] = ["did-not-succeed", "cas-failed", "value-mismatch", "precondition-failed", "22 "];
-
-/// A value that is no form, such as `:timed-out`, says nothing.
-pub fn is_reason(values: &Values, form: Form) -> bool {
-    matches!(form, Form::One(name) if values.names.text(name).starts_with(':'))
-}

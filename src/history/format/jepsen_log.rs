@@ -18,13 +18,14 @@ use std::ops::Range;
 
 use crate::history::format::allowance::Allowance;
 use crate::history::format::edn::{Cursor, Syntax};
-use crate::history::format::elsewhere;
+use crate::history::format::event::{Event, UNTIMED};
 use crate::history::format::jepsen::{Actor, KINDS, deed, is_known};
 use crate::history::format::number::integer;
-use crate::history::format::pair::{Event, Kind, Recording, UNTIMED};
+use crate::history::format::operation_kind::Kind;
 use crate::history::format::parse_error::{Bad, line_length};
-use crate::history::format::refusals;
+use crate::history::format::recording::Recording;
 use crate::history::format::skipped::SkippedKind;
+use crate::history::format::{elsewhere, refusals};
 use crate::history::name::NIL;
 
 /// The text before an operation in its line.

@@ -18,7 +18,7 @@ use crate::history::format::import::{detect, is_json, text_of};
 use crate::history::format::jepsen::KINDS;
 use crate::history::format::nemesis::Fault;
 use crate::history::format::number::{integer, natural};
-use crate::history::format::pair::Kind;
+use crate::history::format::operation_kind::Kind;
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind, newlines};
 use crate::history::format::skipped::{Skipped, SkippedKind};
 use crate::history::format::{Format, Hints, Order, jepsen_log};

@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use crate::history::Model;
 use crate::history::format::deletes;
-use crate::history::format::jepsen::is_reason;
-use crate::history::format::logs::Asked;
+use crate::history::format::error_words::is_reason;
+use crate::history::format::event::{Asked, Event};
+use crate::history::format::missing_keys::lacks_value;
 use crate::history::format::names::{Form, NOTHING, Values};
-use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
+use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::recording::Recording;
 use crate::text::plain::counted;
 
 /// Gives each such invocation the value of its completion, whatever the outcome.
@@ -48,11 +50,6 @@ pub(super) fn fill_in(recording: &mut Recording, model: Option<Model>) {
             logs[call].value = event.value;
         }
     }
-}
-
-/// Whether it is nil, or `[key nil]`.
-pub(super) fn lacks_value(given: Form, values: &Values) -> bool {
-    values.pair(given).map_or(given, |(_, value)| value) == NOTHING
 }
 
 /// `None` if the completion has no value either, or is about another key.

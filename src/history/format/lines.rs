@@ -44,14 +44,15 @@ use crate::history::format::body::{Body, pass_colon};
 use crate::history::format::clock::FileClock;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::intervals::{BYTES_PER_INTERVAL, Interval, place};
-use crate::history::format::keys;
 use crate::history::format::line::{End, Line};
 use crate::history::format::logs::append;
+use crate::history::format::models::model_of;
 use crate::history::format::names::{Form, NOTHING, Values};
-use crate::history::format::pair::{self, Effect, Keys, Kind, OperationKind, bare, initial_of, say};
+use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::pair::{self, Effect, Keys, bare, initial_of, say};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
-use crate::history::format::{Dialect, Subject, attempts, deletes, elsewhere, locks};
+use crate::history::format::{Dialect, Subject, attempts, deletes, elsewhere, keys, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
 use crate::history::operation::offset_in_file;
 use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
@@ -280,7 +281,7 @@ impl Lines {
                 Some(model) => model,
                 None => {
                     let deeds = objects.iter().map(|object| (object.at as usize, object.deed, object.is_whole));
-                    pair::model_of(&deeds.collect::<Vec<_>>())?
+                    model_of(&deeds.collect::<Vec<_>>())?
                 }
             };
             subject.objects = Some(Box::new(history(&objects, model, values, dialect, passed)?));

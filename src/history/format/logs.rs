@@ -17,65 +17,14 @@ use std::collections::BTreeMap;
 
 use hashbrown::HashTable;
 
+use crate::history::format::event::{Asked, LogEvent, UNTIMED};
 use crate::history::format::names::{Form, Values};
 use crate::history::format::number::natural;
-use crate::history::format::pair::{Kind, UNTIMED};
+use crate::history::format::operation_kind::Kind;
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of};
 use crate::history::name::NIL;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
-
-/// The operations of a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
-    Append,
-    /// Where it ends.
-    Tail,
-    /// Reads values.
-    Poll,
-}
-
-/// One event.
-#[derive(Clone, Copy, Debug)]
-pub struct LogEvent {
-    /// Where it stands in the file.
-    pub at: u32,
-    /// The client.
-    pub process: u32,
-    /// Which client's that is.
-    pub client: u32,
-    /// The role of the event in its operation.
-    pub kind: Kind,
-    /// The operation.
-    pub asked: Asked,
-    pub value: Form,
-    /// Where it stands; of a poll, where to go on.
-    pub place: Option<u64>,
-    /// The error in a completion.
-    pub error: Form,
-    /// When, in nanoseconds, or [`UNTIMED`].
-    pub time: u64,
-}
-
-impl Asked {
-    /// The operation of this name, given without a keyword's colon.
-    pub fn parse(name: &[u8]) -> Option<Asked> {
-        match name {
-            b"append" => Some(Asked::Append),
-            b"tail" => Some(Asked::Tail),
-            b"poll" => Some(Asked::Poll),
-            _ => None,
-        }
-    }
-
-    fn name(self) -> &'static str {
-        match self {
-            Asked::Append => "append",
-            Asked::Tail => "tail",
-            Asked::Poll => "poll",
-        }
-    }
-}
 
 /// Whether these events have times that go on.
 pub fn are_timed(events: &[LogEvent]) -> bool {

@@ -6,9 +6,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::history::format::jepsen::is_reason;
+use crate::history::format::error_words::is_reason;
+use crate::history::format::event::Event;
 use crate::history::format::names::{Form, NOTHING, Values};
-use crate::history::format::pair::{Event, Kind, OperationKind};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::history::format::{Dialect, FailedCas, Hints, NilRead};
 
 /// The treatment of ambiguous completions.

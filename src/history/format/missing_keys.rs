@@ -2,10 +2,10 @@
 //!
 //! Such an error is an answer, unless `--nil-read silent` says otherwise.
 
-use crate::history::format::late_values::lacks_value;
-use crate::history::format::names::{Form, Values};
-use crate::history::format::pair::{Event, Kind, OperationKind};
-use crate::history::format::refusals;
+use crate::history::format::error_words;
+use crate::history::format::event::Event;
+use crate::history::format::names::{Form, NOTHING, Values};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::history::objects::Action;
 
 /// Whether the word of this operation's error is one of these.
@@ -26,8 +26,13 @@ pub(super) fn observation(call: &Event, completion: &Event, values: &Values) -> 
         OperationKind::Dequeue => Action::Empty,
         _ => return None,
     };
-    let word = refusals::word_of_reason(values.names.text(name))?;
+    let word = error_words::word_of_reason(values.names.text(name))?;
     is_error(call.deed, word).then_some(action)
+}
+
+/// Whether it is nil, or `[key nil]`.
+pub(super) fn lacks_value(given: Form, values: &Values) -> bool {
+    values.pair(given).map_or(given, |(_, value)| value) == NOTHING
 }
 
 /// The errors of Maelstrom, by name and by code, and of etcd, ZooKeeper, Consul and other stores, without case and punctuation.

@@ -1,8 +1,9 @@
 //! The model of a history, from the names of its operations.
 
 use crate::history::Model;
+use crate::history::format::event::Event;
 use crate::history::format::names::{Form, Values};
-use crate::history::format::pair::{Event, Kind, OperationKind};
+use crate::history::format::operation_kind::{Kind, OperationKind};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 
 /// The model of a file's events.

@@ -4,80 +4,23 @@ use std::mem::take;
 
 use hashbrown::HashTable;
 
-pub use crate::history::format::models::model_of;
-pub use crate::history::format::operation_kind::{Kind, OperationKind};
-
-use crate::history::availability::Attempt;
-use crate::history::format::edn::Syntax;
-use crate::history::format::import::value;
-use crate::history::format::intervals::{Interval, place};
-use crate::history::format::jepsen::is_reason;
-use crate::history::format::logs::LogEvent;
-use crate::history::format::meanings::{Meanings, STRICT};
 use crate::history::format::models::model_of_events;
+use crate::history::format::operation_kind::{Kind, OperationKind};
+
+use crate::history::Model;
+use crate::history::availability::Attempt;
+use crate::history::format::edn::{Syntax, value};
+use crate::history::format::error_words::is_reason;
+use crate::history::format::event::{Event, UNTIMED};
+use crate::history::format::intervals::{Interval, place};
+use crate::history::format::meanings::{Meanings, STRICT};
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines};
-use crate::history::format::skipped::Skipped;
-use crate::history::format::times::Times;
+use crate::history::format::recording::Recording;
 use crate::history::format::{Dialect, FailedCas, Hints, NilRead, attempts, elsewhere, locks, missing_keys};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
-use crate::history::{Model, Operation};
 use crate::sort::Sort;
-
-/// One event.
-#[derive(Clone, Copy, Debug)]
-pub struct Event {
-    /// Where it stands in the file.
-    pub at: u32,
-    /// The client.
-    pub process: u32,
-    /// The role of the event in its operation.
-    pub kind: Kind,
-    pub deed: OperationKind,
-    /// Of which object, where a file says so beside the value.
-    pub key: Name,
-    pub value: Form,
-    /// When, in nanoseconds, or [`UNTIMED`].
-    pub time: u64,
-}
-
-/// The events of a file.
-#[derive(Clone, Debug, Default)]
-pub struct Recording {
-    /// In their order.
-    pub events: Vec<Event>,
-    pub values: Values,
-    /// The values that failed compare-and-sets found, by the place of the event.
-    pub found: Vec<(u32, Form)>,
-    /// Events of a log; appends without a key are among the others as well, until it is known what they are.
-    pub logs: Vec<LogEvent>,
-    /// Whether anything can only be done to a log.
-    pub has_log: bool,
-    /// Whether the file says that it was exported from a run.
-    pub is_ours: bool,
-    /// Whether the nemesis did anything: that is a history, even if no client did.
-    pub has_nemesis: bool,
-    /// Clients that have names, which stand for numbers from the last one down.
-    pub clients: Names,
-    /// How times are written.
-    pub times: Times,
-    /// Whether events were put into the order of their times.
-    pub is_sorted: bool,
-    /// The parts of the file that were skipped.
-    pub passed: Skipped,
-}
-
-impl Recording {
-    /// Bytes that the events need, with the operations that they become.
-    pub fn kept_bytes(&self) -> usize {
-        let event = size_of::<Event>() + size_of::<Entry>() + size_of::<u64>();
-        let log_event = size_of::<LogEvent>() + size_of::<Operation>();
-        let names = if self.clients.len() > 1 { self.clients.kept_bytes() } else { 0 };
-        let texts = self.values.kept_bytes() + names + self.passed.nemesis.kept_bytes();
-        self.events.len() * event + self.logs.len() * log_event + texts
-    }
-}
 
 /// The effect that an operation reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -580,9 +523,6 @@ impl Lines<'_> {
         self.line
     }
 }
-
-/// The time of an event that has none.
-pub const UNTIMED: u64 = u64::MAX;
 
 /// An operation that has not ended, or says nothing.
 const PLACEHOLDER: Entry = Entry { action: Action::Read, a: NIL, b: NIL, key: NIL, process: 0, call: OPEN, ret: 0 };

@@ -5,10 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::format::jepsen::{is_blank, is_reason, is_refusal};
+use crate::history::format::error_words::{MARK, is_blank, is_reason, is_refusal};
 use crate::history::format::meanings::Reading;
 use crate::history::format::names::{Form, NOTHING};
-use crate::history::format::pair::{Kind, OperationKind, Recording};
+use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::recording::Recording;
 use crate::history::format::skipped::Skipped;
 use crate::history::format::{FailedCas, missing_keys};
 use crate::sort::Sort;
@@ -24,11 +25,6 @@ pub(super) fn reason(error: &str, at: u32, recording: &mut Recording) -> Option<
         return None;
     }
     Some(recording.values.token(&format!("{MARK}{}", word(error))))
-}
-
-/// The word of the error that a value stands for; `None` if the value is no reason.
-pub(super) fn word_of_reason(text: &str) -> Option<&str> {
-    text.strip_prefix(MARK).or(text.starts_with(':').then_some(text))
 }
 
 /// The part of an error that is equal for all errors of its kind: a keyword or a code, the first element of a vector, the `type`
@@ -104,9 +100,6 @@ fn is_unreached(error: &str) -> bool {
     let letters: String = error.chars().filter(char::is_ascii_alphabetic).collect::<String>().to_ascii_lowercase();
     ["timeout", "timedout", "connect", "unavailable", "noleader", "notleader"].iter().any(|part| letters.contains(part))
 }
-
-/// Stands before the word in the value of an event. The colon makes that value a reason.
-const MARK: &str = ":error ";
 
 const LETTERS_MAX: usize = 60;
 

@@ -8,10 +8,10 @@ use jiff::fmt::temporal::Pieces;
 use jiff::tz::Offset;
 
 use crate::history::format::edn::Cursor;
-use crate::history::format::logs::LogEvent;
+use crate::history::format::event::{LogEvent, UNTIMED};
 use crate::history::format::number::{integer, natural, spelled};
-use crate::history::format::pair::{Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of};
+use crate::history::format::recording::Recording;
 use crate::time::Instant;
 
 /// The source of the order of events.

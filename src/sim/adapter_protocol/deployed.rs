@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Map, Value};
 
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
-use crate::scenario::drawn::Settings;
+use crate::scenario::settings::Settings;
 use crate::sim::adapter_protocol::declared::Draw;
 
 /// The field `deployed` of `hello_ok`.

@@ -4,7 +4,8 @@
 
 use crate::digest::Digest;
 use crate::prng::Prng;
-use crate::scenario::drawn::{Plan, Settings};
+use crate::scenario::drawn::Plan;
+use crate::scenario::settings::Settings;
 use crate::sim::HostId;
 
 /// The settings of one node of a mixed cluster: each timeout is at least half of the scenario's, and each size an eighth.

@@ -15,7 +15,7 @@ use crate::node::output::Purpose;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::raft::message::{ErrorCode, FetchRequest, Request};
-use crate::scenario::drawn::Settings;
+use crate::scenario::settings::Settings;
 use crate::sim::HostId;
 use crate::sim::monitor::change_frames::describe_outcome;
 use crate::sim::monitor::client_frames::ToClient;

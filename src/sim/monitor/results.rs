@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::counter::Counter;
 use crate::check;
+use crate::check::counter::Counter;
 use crate::outcome::Verdict;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};

@@ -2,9 +2,7 @@
 
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::property::Property;
-use crate::check::{
-    self, Canary, DiskView, Disks, End, Evidence, Judge, Ledger, Options, Violation,
-};
+use crate::check::{self, Canary, DiskView, Disks, End, Evidence, Judge, Ledger, Options, Violation};
 use crate::digest::Digest;
 use crate::outcome::Verdict;
 use crate::plant::Plant;

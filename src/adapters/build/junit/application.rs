@@ -6,15 +6,15 @@ use std::process::Command;
 
 use regex_lite::Regex;
 
-use crate::adapters::build::built_in::sources;
 use crate::adapters::build::junit::class_path::{self, ClassPath};
 use crate::adapters::build::junit::postgres;
 use crate::adapters::build::junit::program::{Rewrite, compile};
 use crate::adapters::build::jvm_kit::JvmKit;
+use crate::adapters::build::kafka::layout;
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::server::Kit;
-use crate::adapters::build::kafka::{adapter, layout};
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::source_files::sources;
+use crate::adapters::build::{cache, java, tool};
 use crate::progress::Task;
 
 /// The database servers that a core has. Spring Boot acts on the mere presence of their libraries.
@@ -77,7 +77,7 @@ pub(in crate::adapters) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> 
     let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
     let build = |place: &Path| {
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
-        let libraries = adapter::class_path(Request::of_kit(FOLDER).jars(&kit.cache, tell)?);
+        let libraries = java::class_path(Request::of_kit(FOLDER).jars(&kit.cache, tell)?);
         let _task = Task::announced("building the Maven artifact for applications, once", tell);
         let mut shell = Command::new("sh");
         shell.current_dir(place).arg("pack.sh").arg(&kit.jdk).arg(libraries).arg(&version);

@@ -7,7 +7,6 @@ use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 
-use crate::adapters::build::junit::project::Filter;
 use crate::adapters::build::tool;
 
 /// The answer of one call of Maven or Gradle.
@@ -57,4 +56,23 @@ impl Description {
         let read = std::fs::read(file).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
         read.map_err(|error| format!("the build has not described its tests in {}", tool::at(file)(error)))
     }
+}
+
+/// The tests that a build selects. An empty list has no effect.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Filter {
+    /// Patterns of files, as in Surefire.
+    pub includes: Vec<String>,
+    pub excludes: Vec<String>,
+    /// The binary names of the classes that Gradle's `include` and `exclude` leave out.
+    pub excluded_classes: Vec<String>,
+    /// Patterns of names, as in Gradle's `filter`.
+    pub included_names: Vec<String>,
+    pub excluded_names: Vec<String>,
+    /// Expressions of tags, categories of JUnit 4, or groups of TestNG.
+    pub groups: Vec<String>,
+    pub excluded_groups: Vec<String>,
+    pub engines: Vec<String>,
+    pub excluded_engines: Vec<String>,
 }

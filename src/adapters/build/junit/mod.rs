@@ -10,7 +10,7 @@
 pub(crate) mod application;
 mod build_tool;
 mod class_path;
-mod description;
+pub(crate) mod description;
 mod engines;
 mod jvm_settings;
 mod last_build;

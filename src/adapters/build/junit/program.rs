@@ -10,16 +10,16 @@ use std::path::{Path, PathBuf};
 
 use tempfile::{NamedTempFile, TempDir};
 
-use crate::adapters::build::built_in::sources;
 use crate::adapters::build::junit::class_path::{ClassPath, has_tests};
 use crate::adapters::build::junit::project::Module;
 use crate::adapters::build::junit::subject::{Source, Subject};
 use crate::adapters::build::kafka::instrumented::{Code, Instrumented};
+use crate::adapters::build::kafka::layout;
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::patch::Patch;
 use crate::adapters::build::kafka::server::{self, Kit};
-use crate::adapters::build::kafka::{adapter, layout};
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::source_files::sources;
+use crate::adapters::build::{cache, java, tool};
 use crate::adapters::coverage::selection::Selection;
 use crate::adapters::coverage::{jacoco, session};
 use crate::adapters::name::{KafkaPart, Origin};
@@ -175,7 +175,7 @@ impl Rewrite {
         }
         let _task = Task::announced("rewriting the classes for the simulator", tell);
         let mut build = kit.rewrite(self.main, &self.entries, folder);
-        build.args(["--packages", self.packages, "--tests"]).arg(adapter::class_path(self.own));
+        build.args(["--packages", self.packages, "--tests"]).arg(java::class_path(self.own));
         tool::write(&folder.join(STAMP), "")?;
         tool::run(&mut build, "a shell", || "the JVM kit cannot rewrite the classes".to_owned())?;
         tool::write(&folder.join(STAMP), stamp)

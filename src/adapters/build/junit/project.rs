@@ -4,12 +4,10 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use serde::Deserialize;
-
 use crate::adapters::build::cache;
 use crate::adapters::build::junit::build_tool::BuildTool;
 use crate::adapters::build::junit::class_path::{self, ClassPath, has_tests};
-use crate::adapters::build::junit::description::{Description, TestTask};
+use crate::adapters::build::junit::description::{Description, Filter, TestTask};
 use crate::adapters::build::junit::jvm_settings::JvmSettings;
 use crate::adapters::build::junit::last_build;
 use crate::adapters::build::junit::subject::{Source, Subject};
@@ -47,25 +45,6 @@ impl Module {
     pub fn has_jar_with(&self, text: &str) -> bool {
         self.class_path.jars_with(text).next().is_some()
     }
-}
-
-/// The tests that a build selects. An empty list has no effect.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub(crate) struct Filter {
-    /// Patterns of files, as in Surefire.
-    pub includes: Vec<String>,
-    pub excludes: Vec<String>,
-    /// The binary names of the classes that Gradle's `include` and `exclude` leave out.
-    pub excluded_classes: Vec<String>,
-    /// Patterns of names, as in Gradle's `filter`.
-    pub included_names: Vec<String>,
-    pub excluded_names: Vec<String>,
-    /// Expressions of tags, categories of JUnit 4, or groups of TestNG.
-    pub groups: Vec<String>,
-    pub excluded_groups: Vec<String>,
-    pub engines: Vec<String>,
-    pub excluded_engines: Vec<String>,
 }
 
 impl Project {

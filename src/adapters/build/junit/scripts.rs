@@ -3,11 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::adapters::build::built_in::sources;
 use crate::adapters::build::jvm_kit::JvmKit;
-use crate::adapters::build::kafka::adapter;
 use crate::adapters::build::kafka::maven::Request;
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::source_files::sources;
+use crate::adapters::build::{cache, java, tool};
 
 /// The folder of all sources. Its name changes with them.
 pub(super) fn folder(cache: &Path) -> Result<PathBuf, String> {
@@ -27,7 +26,7 @@ pub(super) fn extension(
             .current_dir(folder(cache)?)
             .args(["-J-XX:TieredStopAtLevel=1", "--release", "8", "-proc:none", "-d"])
             .arg(place);
-        javac.arg("-cp").arg(adapter::class_path(fetch(&Request::of_kit(FOLDER))?));
+        javac.arg("-cp").arg(java::class_path(fetch(&Request::of_kit(FOLDER))?));
         javac.args(sources(FOLDER).iter().map(|(path, _)| path).filter(|path| path.starts_with("java/")));
         tool::run(&mut javac, "JDK 25", || "kraftbed's extension for Maven cannot be compiled".to_owned())?;
         tool::write(&place.join("META-INF/sisu/javax.inject.Named"), "kraftbed.builds.Extension\n")

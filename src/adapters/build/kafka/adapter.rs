@@ -2,19 +2,18 @@
 #![expect(clippy::disallowed_methods, reason = "cores are built from files")]
 
 use std::collections::BTreeSet;
-use std::ffi::OsString;
 use std::fs;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use crate::adapters::build::built_in::sources;
+use crate::adapters::build::java::{NEEDS, class_path, javac};
 use crate::adapters::build::kafka::layout::{self, Library};
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::patch::Patch;
 use crate::adapters::build::kafka::server::{self, Kit};
 use crate::adapters::build::library::order;
+use crate::adapters::build::source_files::sources;
 use crate::adapters::build::{cache, tool};
 use crate::adapters::name::{Kafka, KafkaPart, Origin};
 use crate::progress::Task;
@@ -87,19 +86,6 @@ fn quick_runs_max(part: KafkaPart) -> u64 {
         KafkaPart::RaftClient => 600,
         KafkaPart::Server => 40,
     }
-}
-
-/// javac with the options for the adapter and for patches. Its classes run on every JDK from 17 on.
-pub(super) fn javac(class_path: impl IntoIterator<Item = PathBuf>, classes: &Path) -> Command {
-    let mut javac = Command::new("javac");
-    javac.args(QUICK_JAVAC);
-    javac.args(["--release", "17", "-encoding", "UTF-8", "-g", "-nowarn", "-proc:none", "-sourcepath", ""]);
-    javac.arg("-cp").arg(self::class_path(class_path)).arg("-d").arg(classes);
-    javac
-}
-
-pub(in crate::adapters) fn class_path(entries: impl IntoIterator<Item = PathBuf>) -> OsString {
-    entries.into_iter().map(PathBuf::into_os_string).collect::<Vec<_>>().join(":".as_ref())
 }
 
 /// Kafka has no ASM, and a later version may have another SLF4J. The adapter's libraries stand first.
@@ -193,22 +179,8 @@ fn is_of_adapter(location: &str) -> bool {
     file.is_some_and(|file| sources("kafka").iter().any(|(path, _)| path.ends_with(&file)))
 }
 
-/// javac ends before the optimizing compiler or a parallel collector pays off. Without annotation processors, javac runs only the
-/// JDK's own classes, which need no verification.
-pub(super) const QUICK_JAVAC: [&str; 6] = [
-    "-J-XX:TieredStopAtLevel=1",
-    "-J-XX:-UsePerfData",
-    "-J-XX:ActiveProcessorCount=1",
-    "-J-Xms256m",
-    "-J-XX:+UnlockDiagnosticVMOptions",
-    "-J-XX:-BytecodeVerificationRemote",
-];
-
 /// The runs that each process will make.
 static RUNS: AtomicU64 = AtomicU64::new(0);
-
-/// The software that provides javac, for the error if it is missing.
-pub(super) const NEEDS: &str = "a JDK from 17 on";
 
 const MISFIT: &str = "the adapter does not fit this build of Kafka";
 

@@ -14,7 +14,7 @@ use crate::adapters::build::kafka::jar::top_level;
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::patch::Patch;
 use crate::adapters::build::kafka::{adapter, jar, layout};
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::{cache, java, tool};
 use crate::adapters::coverage::selection::Selection;
 use crate::adapters::name::{self, Kafka, Origin};
 use crate::progress::Task;
@@ -124,7 +124,7 @@ impl Instrumented {
         };
         let mut jacoco = instrumented.jacoco("instrument");
         jacoco.arg(&instrumented.classes).arg("--dest").arg(&instrumented.counting);
-        tool::run(&mut jacoco, adapter::NEEDS, || "JaCoCo cannot instrument the classes".to_owned())?;
+        tool::run(&mut jacoco, java::NEEDS, || "JaCoCo cannot instrument the classes".to_owned())?;
         Ok(instrumented)
     }
 

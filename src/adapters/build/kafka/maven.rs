@@ -9,7 +9,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::adapters::build::built_in::sources;
+use crate::adapters::build::source_files::sources;
 use crate::adapters::build::{cache, tool};
 use crate::adapters::name::KafkaPart;
 use crate::progress::Task;

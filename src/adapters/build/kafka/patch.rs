@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::adapters::build::kafka::maven::Request;
-use crate::adapters::build::kafka::{adapter, jar, layout};
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::kafka::{jar, layout};
+use crate::adapters::build::{cache, java, tool};
 use crate::adapters::name;
 use crate::progress::Task;
 use crate::sort::Sort;
@@ -82,13 +82,13 @@ impl Patch {
         let class_path = [&[classes.to_owned()], libraries].concat();
         let compile = |compiler: &mut Command| {
             let _task = Task::announced(&format!("compiling the patch {}", self.name), tell);
-            tool::run(compiler, adapter::NEEDS, || format!("the patch {} does not compile", self.name))
+            tool::run(compiler, java::NEEDS, || format!("the patch {} does not compile", self.name))
         };
         if !scala.is_empty() {
             // scalac reads only the declarations of the files in Java, so each language can use the other's changes.
             compile(scalac(&class_path, classes, tell)?.args(&scala).args(&java))?;
         }
-        if java.is_empty() { Ok(()) } else { compile(adapter::javac(class_path, classes).args(&java)) }
+        if java.is_empty() { Ok(()) } else { compile(java::javac(class_path, classes).args(&java)) }
     }
 
     fn with_extension(&self, wanted: &str) -> impl Iterator<Item = &(PathBuf, Vec<u8>)> {
@@ -104,10 +104,10 @@ fn scalac(class_path: &[PathBuf], classes: &Path, tell: &dyn Fn(&str)) -> Result
     let compiler = Request::scalac(version).jars(&cache::root(tell)?, tell)?;
     fs::create_dir_all(classes).map_err(tool::at(classes))?;
     let mut java = Command::new("java");
-    java.args(["-XX:TieredStopAtLevel=1", "-Xss8m", "-cp"]).arg(adapter::class_path(compiler.clone()));
+    java.args(["-XX:TieredStopAtLevel=1", "-Xss8m", "-cp"]).arg(java::class_path(compiler.clone()));
     java.args(["scala.tools.nsc.Main", "-encoding", "UTF-8", "-nowarn", "-d"]).arg(classes);
     // The macros of Kafka's logging need scala-reflect.
-    java.arg("-classpath").arg(adapter::class_path([class_path, &compiler].concat()));
+    java.arg("-classpath").arg(java::class_path([class_path, &compiler].concat()));
     Ok(java)
 }
 

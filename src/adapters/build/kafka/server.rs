@@ -4,10 +4,9 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::adapters::build::built_in::sources;
 use crate::adapters::build::jvm_kit::JvmKit;
-use crate::adapters::build::kafka::adapter;
-use crate::adapters::build::{cache, tool};
+use crate::adapters::build::source_files::sources;
+use crate::adapters::build::{cache, java, tool};
 use crate::progress::Task;
 use crate::text::plain;
 
@@ -48,16 +47,16 @@ impl Kit {
     pub fn rewrite(&self, main: &str, class_path: &[PathBuf], folder: &Path) -> Command {
         let mut build = self.sources.build();
         build.args(["--main", main, "--output"]).arg(folder);
-        build.arg("--class-path").arg(adapter::class_path(class_path.iter().cloned()));
+        build.arg("--class-path").arg(java::class_path(class_path.iter().cloned()));
         build
     }
 
     /// The compiler for code that uses these libraries and the kit's own classes.
     pub fn javac(&self, libraries: &[PathBuf]) -> Command {
         let (built, mut javac) = (self.built.trim_end(), Command::new(self.sources.jdk.join("bin/javac")));
-        javac.args(adapter::QUICK_JAVAC).args(["-g", "-nowarn", "-proc:none", "-encoding", "UTF-8"]);
+        javac.args(java::QUICK_JAVAC).args(["-g", "-nowarn", "-proc:none", "-encoding", "UTF-8"]);
         javac.args([format!("--patch-module=java.base={built}/runtime"), format!("@{built}/exports.args")]);
-        javac.arg("-cp").arg(adapter::class_path([&[Path::new(built).join("classes")], libraries].concat()));
+        javac.arg("-cp").arg(java::class_path([&[Path::new(built).join("classes")], libraries].concat()));
         javac
     }
 }

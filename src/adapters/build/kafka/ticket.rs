@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::adapters::build::built_in::sources;
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::{edits, layout, source};
+use crate::adapters::build::source_files::sources;
 use crate::adapters::build::tool;
 use crate::adapters::name::KafkaPart;
 use crate::text::plain;
