@@ -6,6 +6,8 @@
 
 #[path = "tidy/allowances.rs"]
 mod allowances;
+#[path = "tidy/circles.rs"]
+mod circles;
 #[path = "tidy/coverage.rs"]
 mod coverage;
 #[path = "tidy/data.rs"]
@@ -54,6 +56,11 @@ fn source(path: &str) -> &'static Source {
 #[track_caller]
 fn obeyed_everywhere(law: fn(&[Source]) -> Vec<Breach>) {
     obeyed(law(&CRATE).into_iter().chain(law(&TESTS)).collect());
+}
+
+#[test]
+fn import_circles_are_small() {
+    obeyed(circles::are_small(&CRATE));
 }
 
 #[test]
