@@ -223,6 +223,7 @@ pub struct Listener {
 }
 
 /// Kafka's text form of a UUID: unpadded URL-safe base64. (Kafka: `org.apache.kafka.common.Uuid.toString`.)
+#[doc(hidden)]
 pub fn uuid_to_text(uuid: [u8; 16]) -> String {
     let mut text = String::with_capacity(22);
     let mut bits = 0u32;
@@ -240,7 +241,7 @@ pub fn uuid_to_text(uuid: [u8; 16]) -> String {
 }
 
 /// Reads Kafka's text form of a UUID; padding is tolerated as Kafka's decoder does.
-pub fn uuid_from_text(text: &str) -> Option<[u8; 16]> {
+pub(crate) fn uuid_from_text(text: &str) -> Option<[u8; 16]> {
     let text = text.trim_end_matches('=');
     if text.len() != 22 {
         return None;

@@ -20,7 +20,6 @@ pub mod campaign {
 pub mod check {
     pub use crate::check::CORE;
     pub use crate::check::judge::{Judge, Options};
-    pub use crate::check::mark_log::{BatchMark, MarkLog};
     pub use crate::check::observation::{Damage, DiskView, Drill, Handover, WorkDone};
 }
 
@@ -81,13 +80,9 @@ pub mod history_files {
 }
 
 pub mod log {
-    pub use crate::log::CLUSTER_METADATA_ID;
-    pub use crate::log::OwnProperties;
     pub use crate::log::checkpoint::escape;
     pub use crate::log::dump::{Dump, DumpError, File as DumpFile, Options as DumpOptions};
     pub use crate::log::epochs::EpochIndex;
-    pub use crate::log::file::Directory;
-    pub use crate::log::layout::Layout;
     pub use crate::log::log::{Log, Position, Slice};
     pub use crate::log::producers::{Admission, ProducerTable};
     pub use crate::log::queue::{FileQueue, QueuedOp};
@@ -134,21 +129,13 @@ pub mod protocol {
     pub use crate::protocol::versions::{Api, OFFERS};
 }
 
-pub mod raft {
-    pub use crate::raft::message::{
-        BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, FetchResponse, Fetched, ResponseBody,
-        SaidHighWatermark, VoteRequest,
-    };
-    pub use crate::raft::view::Progress;
-}
-
 pub mod real_quorum {
     pub use crate::real_quorum::relay::Relay;
     pub use crate::real_quorum::torture::disks::{batches as stored_batches, difference};
 }
 
 pub mod record {
-    pub use crate::record::batch::seal_again;
+    pub use crate::record::batch::{Batches, seal_again};
     pub use crate::record::compress::{Compression, INFLATED_BYTES_MAX};
     pub use crate::record::produced::ClientLimits;
     pub use crate::record::record::Defect;
@@ -171,10 +158,10 @@ pub mod report {
 }
 
 pub mod scenario {
-    pub use crate::scenario::Fault;
     pub use crate::scenario::core_settings::with_setting;
     pub use crate::scenario::drawn::NODES_MAX;
     pub use crate::scenario::drawn::{Decisions, DefaultDraw, Plan};
+    pub use crate::scenario::fault::Fault;
     pub use crate::scenario::keys::{
         ACTION_OPTIONS, ACTIONS, CHOICES, CONDITION, DECISION, EXPECT, READS, SCENARIO, STEP, STREAMS, TARGETS, WORK,
         families, faults, is_stream, settings, words, work_kinds,

@@ -16,6 +16,7 @@ use crate::trace::Event;
 
 /// How a run was judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Verdict {
     /// Nothing forbidden was seen.
     Passed,
@@ -39,6 +40,7 @@ impl Verdict {
 
 /// Everything that is kept of a run.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Outcome {
     /// The scenario's name.
     pub scenario: String,
@@ -56,8 +58,10 @@ pub struct Outcome {
     /// Virtual time, settle included.
     pub virtual_time: Duration,
     /// The number of injected faults, by kind.
+    #[doc(hidden)]
     pub doses: BTreeMap<Fault, u64>,
     /// How often each mark was reached, such as `property:NAME`, `note:NAME` or `left:ROLE`.
+    #[doc(hidden)]
     pub exercised: BTreeMap<String, u64>,
     /// Changes of leadership after the first election.
     pub leader_changes: u64,
@@ -66,6 +70,7 @@ pub struct Outcome {
     /// Whether the run was stopped before its end. Then it is judged only up to there.
     pub is_stopped: bool,
     /// The recorded events, when the run was traced.
+    #[doc(hidden)]
     pub trace: Vec<Event>,
 }
 
@@ -104,7 +109,7 @@ impl Outcome {
 
     /// The exit code of a command that made only this run, of a scenario with these expectations. A planted bug has escaped
     /// only if as many runs as the scenario allows have not caught it.
-    pub fn exit_expecting(&self, expect: &Expect) -> Exit {
+    pub(crate) fn exit_expecting(&self, expect: &Expect) -> Exit {
         match (self.as_expected(expect), &self.verdict) {
             (Some(true), _) => Exit::Passed,
             (None, Verdict::Passed) if expect.violates.is_some() => Exit::of_escape(1, expect.seeds_to_catch()),
@@ -126,6 +131,7 @@ impl Outcome {
 /// How a command ends: the one table of exit codes. (The codes of `serve` and of Kafka's tools are Kafka's.)
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum Exit {
     /// 0: nothing forbidden was seen.
     Passed,
@@ -202,7 +208,7 @@ impl Exit {
     }
 
     /// The exit code if no run has caught a planted bug that must be caught within so many runs.
-    pub fn of_escape(runs: u64, within: u64) -> Exit {
+    pub(crate) fn of_escape(runs: u64, within: u64) -> Exit {
         if runs < within { Exit::Undecided } else { Exit::Missed }
     }
 
@@ -212,7 +218,7 @@ impl Exit {
     }
 
     /// The exit code of a command that this signal has stopped.
-    pub fn of_signal(signal: i32) -> Exit {
+    pub(crate) fn of_signal(signal: i32) -> Exit {
         const SIGTERM: i32 = 15;
         if signal == SIGTERM { Exit::Terminated } else { Exit::Interrupted }
     }

@@ -153,6 +153,7 @@ struct File {
 
 /// Why a scenario cannot be loaded.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum LoadError {
     /// No file or folder has that name.
     Unknown { wanted: String, nearest: Option<String> },
@@ -197,7 +198,7 @@ impl Library {
 
     /// The library of a command: the folder that was asked for, or else the folder `scenarios` if it holds a scenario,
     /// or else the one that is part of the program.
-    pub fn choose(asked: Option<&Path>) -> Library {
+    pub(crate) fn choose(asked: Option<&Path>) -> Library {
         let beside = Library { is_extended: true, ..Library::new(FOLDER) };
         match asked {
             Some(folder) => Library::new(folder),
@@ -207,7 +208,7 @@ impl Library {
     }
 
     /// The library of `hunt`. Without the flag, a folder `scenarios` that has no planted bugs does not count: it is the user's.
-    pub fn choose_planted(asked: Option<&Path>) -> Library {
+    pub(crate) fn choose_planted(asked: Option<&Path>) -> Library {
         match asked {
             None if !Path::new(FOLDER).join(PLANTED).is_dir() => Library::built_in(),
             _ => Library::choose(asked),

@@ -32,6 +32,7 @@ mod sweep_builder;
 pub(crate) mod verdict;
 mod workers;
 
+pub use crate::sim::world::finish::Finished;
 pub(crate) use known::FindingList;
 pub(crate) use library::play;
 pub use library::{Library, LoadError, Named};

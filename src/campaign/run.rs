@@ -8,6 +8,7 @@ use crate::scenario::Scenario;
 use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::runner::Runner;
 use crate::sim::{Finished, RunOptions};
+use crate::time::Instant;
 
 /// One run of a scenario, as `kraftbed run` makes it: with all keys of the scenario, and with the cores that it names.
 ///
@@ -47,9 +48,16 @@ impl Run {
         self
     }
 
-    /// Sets whether the run records a trace, and when it stops.
-    pub fn options(self, options: RunOptions) -> Run {
-        Run { options, ..self }
+    /// Stops the run at this virtual time. It is judged only up to there.
+    pub fn until(mut self, end: Instant) -> Run {
+        self.options.until = Some(end);
+        self
+    }
+
+    /// Stops the run after this many events. It is then undecided.
+    pub fn events_max(mut self, events: u64) -> Run {
+        self.options.events_max = Some(events);
+        self
     }
 
     /// Makes the run. If a core cannot be started, or cannot play the scenario, the verdict is undecided and says why.

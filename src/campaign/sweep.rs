@@ -32,7 +32,7 @@ use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
 use crate::check::{Details, Violation};
 use crate::outcome::missed::MissedStep;
-use crate::outcome::{Exit, Outcome, Verdict};
+use crate::outcome::{Outcome, Verdict};
 use crate::plant::Plants;
 use crate::report::availability::conditions::RunFigures;
 use crate::report::index::baseline::{Baseline, LaterScenario};

@@ -10,6 +10,7 @@ use crate::ids::Epoch;
 
 /// A node with another core is about to handle an input.
 #[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
 pub struct CoreStep {
     /// The running time of the process, up to this step.
     pub running: Duration,

@@ -13,6 +13,7 @@ use crate::time::Instant;
 
 /// A message of another node, in Kafka's format or with a label.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Delivery {
     pub sender: ReplicaKey,
     /// `None` if the message names no epoch. It then counts for the receiver's.
@@ -24,6 +25,7 @@ pub struct Delivery {
 
 /// The statement of a message about the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Content {
     /// The follower has the leader's log below this offset: an acknowledgement, or a Fetch after a record of the leader's epoch.
     Match(Offset),
@@ -40,6 +42,7 @@ pub enum Content {
 
 /// A part of a leader's log. It proves that the logs match below `end`, if they match below `from`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Entries {
     pub from: Offset,
     pub end: Offset,

@@ -1,6 +1,4 @@
 //! The events that a driver shows the judge, and the form in which a property gets one.
-//!
-//! The public types of the same names lack the events of snapshots, of voters and of other cores. `compat` converts.
 
 use std::time::Duration;
 
@@ -29,6 +27,7 @@ use crate::time::{Instant, Timestamp};
 
 /// Something that happened in a run.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Observation<'a> {
     /// True time, not any node's clock.
     pub at: Instant,
@@ -41,13 +40,20 @@ pub struct Observation<'a> {
     pub what: ObservedEvent<'a>,
 }
 
-impl Observation<'_> {
+impl<'a> Observation<'a> {
     /// The `node` of an observation that happened on none.
     pub const NO_NODE: usize = usize::MAX;
+
+    /// An event of a client, without the disks of nodes.
+    #[doc(hidden)]
+    pub fn of_no_node(at: Instant, what: ObservedEvent<'a>) -> Observation<'a> {
+        Observation { at, node: Observation::NO_NODE, incarnation: 0, disks: &[], what }
+    }
 }
 
 /// The reaction of kraftbed's own node to a file that a fault has damaged.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum DamageEvent<'a> {
     /// A start has seen the damage, and goes on. `waits_alone`: it waits for lost records, although it is the only voter.
     Seen { waits_alone: bool },
@@ -63,6 +69,7 @@ pub enum DamageEvent<'a> {
 
 /// An event that the judge sees. It borrows all large payloads, because the judge gets several for each step.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum ObservedEvent<'a> {
     /// A node is about to start, or to handle an input.
     Step(&'a Step<'a>),
@@ -395,6 +402,7 @@ pub enum ObservedEvent<'a> {
 
 /// An observation, and the changes that it made to the ledger.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Seen<'a> {
     pub observation: &'a Observation<'a>,
     /// Which kinds of change it was.
@@ -413,6 +421,7 @@ impl Seen<'_> {
 
 /// The end of an outage: of a fault that has stayed when the others ended.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct OutageEnd {
     /// The fault in words.
     pub fault: String,
@@ -427,6 +436,7 @@ pub struct OutageEnd {
 
 /// The facts from which the judge finds the changes that are missing at the end of a run.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Unfinished {
     /// The first goal that the operator has not reached, and its last answer, in words.
     pub goal: Option<(String, String)>,
@@ -437,6 +447,7 @@ pub struct Unfinished {
 
 /// The files of a node at the moment when it names a snapshot.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct StoredBytes {
     /// Oldest first.
     pub snapshots: Vec<SnapshotId>,

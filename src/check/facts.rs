@@ -17,6 +17,7 @@ use crate::raft::view::RoleKind;
 /// One fact. In JSON it is a number, a text or a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged, expecting = "expected a whole number, a text or a list of them")]
+#[non_exhaustive]
 pub enum Fact {
     /// A number: of a node, an epoch, an offset or an operation, or a count.
     Number(u64),
@@ -37,13 +38,13 @@ pub struct Details {
 
 impl Details {
     /// Operations that cannot all be true, by index in the history, and the key that they are about if it is one.
-    pub fn of_conflict(kind: &str, key: Option<String>, operations: Vec<usize>) -> Details {
+    pub(crate) fn of_conflict(kind: &str, key: Option<String>, operations: Vec<usize>) -> Details {
         let facts = Facts::default().with("key", key.known()).with("operations", operations.known());
         Details { kind: kind.to_owned(), facts }
     }
 
     /// Whether both are about one conflict of the same operations.
-    pub fn is_same_conflict(&self, other: &Details) -> bool {
+    pub(crate) fn is_same_conflict(&self, other: &Details) -> bool {
         let operations = |details: &Details| details.facts.numbers("operation");
         self.kind == other.kind && !operations(self).is_empty() && operations(self) == operations(other)
     }
@@ -109,6 +110,7 @@ impl TryFrom<BTreeMap<String, Fact>> for Facts {
 impl Facts {
     /// These and one more, if it is known.
     #[must_use]
+    #[doc(hidden)]
     pub fn with(mut self, name: &str, fact: Option<Fact>) -> Facts {
         self.0.extend(fact.map(|fact| (name.to_owned(), fact)));
         self
@@ -158,7 +160,7 @@ impl Facts {
 
 impl Fact {
     /// The text, if it is one.
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         if let Fact::Text(text) = self { Some(text) } else { None }
     }
 }

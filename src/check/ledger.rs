@@ -59,6 +59,7 @@ type Grant = (Option<ReplicaKey>, ReplicaKey);
 
 /// A node as of the last look at it.
 #[derive(Debug, Default)]
+#[non_exhaustive]
 pub struct Mirror {
     /// Its state; `None` while it is down.
     pub state: Option<State>,
@@ -109,6 +110,7 @@ pub struct Mirror {
 
 /// The part of a quorum-state that elections are about.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Election {
     /// Epoch, 0 without a file.
     pub epoch: Epoch,
@@ -119,6 +121,7 @@ pub struct Election {
 
 /// A [`View`] without what it borrows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct State {
     /// The node's id and directory.
     pub key: ReplicaKey,
@@ -228,17 +231,17 @@ impl Ledger {
     }
 
     /// How many were committed before this observation.
-    pub fn committed_before(&self) -> usize {
+    pub(crate) fn committed_before(&self) -> usize {
         self.fresh
     }
 
     /// Those that this observation committed.
-    pub fn freshly_committed(&self) -> impl Iterator<Item = &BatchMark> {
+    pub(crate) fn freshly_committed(&self) -> impl Iterator<Item = &BatchMark> {
         self.committed.iter_from(self.fresh)
     }
 
     /// The high watermark of this observation, if no disk at all holds what it commits.
-    pub fn unbacked(&self) -> Option<Offset> {
+    pub(crate) fn unbacked(&self) -> Option<Offset> {
         self.unbacked
     }
 
@@ -249,7 +252,7 @@ impl Ledger {
 
     /// The epoch whose leader committed the batch of that index: at least the batch's own. Only leaders of later epochs must
     /// have the batch.
-    pub fn committed_in(&self, index: usize) -> Epoch {
+    pub(crate) fn committed_in(&self, index: usize) -> Epoch {
         let above = self.committed_in.partition_point(|&(from, _)| from <= index);
         self.committed_in[above - 1].1
     }
@@ -260,24 +263,24 @@ impl Ledger {
     }
 
     /// The committed batches from the one that contains the offset on.
-    pub fn committed_from(&self, offset: Offset) -> impl Iterator<Item = &BatchMark> {
+    pub(crate) fn committed_from(&self, offset: Offset) -> impl Iterator<Item = &BatchMark> {
         let is_behind = self.committed_end() <= offset;
         let below = |mark: &BatchMark| mark.end <= offset;
         self.committed.iter_from(if is_behind { self.committed.len() } else { self.committed.partition_point(below) })
     }
 
     /// The candidate that a node granted its vote in that epoch, as far as it said so on the wire.
-    pub fn granted(&self, epoch: Epoch, voter: usize) -> Option<ReplicaKey> {
+    pub(crate) fn granted(&self, epoch: Epoch, voter: usize) -> Option<ReplicaKey> {
         self.granted.get(&(epoch, voter))?.first().map(|(_, candidate)| *candidate)
     }
 
     /// How many marks are kept for the last looks at nodes alone.
-    pub fn unshared(&self) -> usize {
+    pub(crate) fn unshared(&self) -> usize {
         self.nodes.iter().map(|mirror| mirror.log.unshared() + mirror.removed.len()).sum()
     }
 
     /// The largest epoch that any node was seen in before this observation.
-    pub fn epoch_max_before(&self) -> Epoch {
+    pub(crate) fn epoch_max_before(&self) -> Epoch {
         self.epoch_max_before
     }
 
@@ -376,18 +379,18 @@ impl Mirror {
     }
 
     /// Whether this batch lies in the files.
-    pub fn holds(&self, mark: &BatchMark) -> bool {
+    pub(crate) fn holds(&self, mark: &BatchMark) -> bool {
         self.log.at(mark.base).as_ref() == Some(mark)
     }
 
     /// The batches that were durable here when a durable fault took them, until the node has recovered.
-    pub fn lost_log(&self) -> &MarkLog {
+    pub(crate) fn lost_log(&self) -> &MarkLog {
         &self.lost
     }
 
     /// Whether a durable fault took this batch from the disk, and the node has not recovered since. (If the judge has not
     /// looked at the node since the fault, its last look shows the batches before the fault.)
-    pub fn lost(&self, mark: &BatchMark, disk: &DiskView<'_>) -> bool {
+    pub(crate) fn lost(&self, mark: &BatchMark, disk: &DiskView<'_>) -> bool {
         let (before, count) = match is_fresh(disk.damage, self.damage) {
             true => (&self.log, self.durable),
             false => (&self.lost, self.lost.len()),
@@ -396,13 +399,13 @@ impl Mirror {
     }
 
     /// The batches that the last look found new.
-    pub fn added(&self) -> impl Iterator<Item = &BatchMark> {
+    pub(crate) fn added(&self) -> impl Iterator<Item = &BatchMark> {
         self.log.iter_from(self.kept)
     }
 
     /// The time, by its own clock, since which its frames have certainly not waited for its disk (R5). A leader does not change its
     /// quorum-state; any other node may be writing it whenever its disk is busy.
-    pub fn may_send_since(&self) -> Option<Instant> {
+    pub(crate) fn may_send_since(&self) -> Option<Instant> {
         let is_written = |state: &State| (state.epoch, state.leader) == (self.election.epoch, self.election.leader);
         match self.state.as_ref().is_some_and(|state| state.role == RoleKind::Leader && is_written(state)) {
             true => (!self.time.is_election_unconfirmed()).then_some(self.time.election_written_at),

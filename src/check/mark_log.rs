@@ -30,7 +30,7 @@ pub struct BatchMark {
 
 impl BatchMark {
     /// The mark of a batch.
-    pub fn of(batch: &RecordBatch) -> BatchMark {
+    pub(crate) fn of(batch: &RecordBatch) -> BatchMark {
         BatchMark { base: batch.base_offset(), end: batch.end(), epoch: batch.leader_epoch(), crc: batch.header.crc }
     }
 }
@@ -85,7 +85,7 @@ impl MarkLog {
     }
 
     /// The batches from that index on.
-    pub fn iter_from(&self, index: usize) -> impl Iterator<Item = &BatchMark> {
+    pub(crate) fn iter_from(&self, index: usize) -> impl Iterator<Item = &BatchMark> {
         let mut next = index;
         iter::from_fn(move || {
             next += 1;
@@ -95,14 +95,14 @@ impl MarkLog {
 
     /// The index of the first batch for which the predicate does not hold. It must hold for all batches before that one,
     /// and for none after it.
-    pub fn partition_point(&self, mut holds: impl FnMut(&BatchMark) -> bool) -> usize {
+    pub(crate) fn partition_point(&self, mut holds: impl FnMut(&BatchMark) -> bool) -> usize {
         let (before, marks) = self.page_of(&mut holds);
         before + marks.partition_point(holds)
     }
 
     /// The index of the batch that begins at `base`.
     #[inline]
-    pub fn find(&self, base: Offset) -> Option<usize> {
+    pub(crate) fn find(&self, base: Offset) -> Option<usize> {
         // Mostly the question is about the newest batch, or about one that is not there yet.
         match self.rest.last() {
             Some(last) if last.base == base => return Some(self.len() - 1),
@@ -115,7 +115,7 @@ impl MarkLog {
 
     /// The same as [`MarkLog::find`], and faster if the guess of the index is right.
     #[inline]
-    pub fn find_near(&self, guess: usize, base: Offset) -> Option<usize> {
+    pub(crate) fn find_near(&self, guess: usize, base: Offset) -> Option<usize> {
         match self.get(guess) {
             Some(mark) if mark.base == base => Some(guess),
             _ => self.find(base),
@@ -129,7 +129,7 @@ impl MarkLog {
     }
 
     /// The index of the batch that ends at `end`.
-    pub fn find_end(&self, end: Offset) -> Option<usize> {
+    pub(crate) fn find_end(&self, end: Offset) -> Option<usize> {
         let (before, marks) = self.page_of(|mark| mark.end < end);
         marks.binary_search_by_key(&end, |mark| mark.end).ok().map(|index| before + index)
     }
@@ -144,6 +144,7 @@ impl MarkLog {
     }
 
     /// Adds a batch at the end.
+    #[doc(hidden)]
     pub fn push(&mut self, mark: BatchMark) {
         self.rest.push(mark);
         if self.rest.len() == PAGE {
@@ -153,6 +154,7 @@ impl MarkLog {
     }
 
     /// Drops all batches but the first `kept`.
+    #[doc(hidden)]
     pub fn truncate(&mut self, kept: usize) {
         if kept >= self.pages.len() * PAGE {
             return self.rest.truncate(kept - self.pages.len() * PAGE);
@@ -165,7 +167,7 @@ impl MarkLog {
     }
 
     /// Keeps pages that are equal to those of the other log only once.
-    pub fn share(&mut self, other: &MarkLog) {
+    pub(crate) fn share(&mut self, other: &MarkLog) {
         while self.compared < self.pages.len().min(other.pages.len()) {
             let (own, others) = (&mut self.pages[self.compared], &other.pages[self.compared]);
             if !Rc::ptr_eq(own, others) && own == others {
@@ -176,7 +178,7 @@ impl MarkLog {
     }
 
     /// How many marks are kept for this log alone.
-    pub fn unshared(&self) -> usize {
+    pub(crate) fn unshared(&self) -> usize {
         let alone = self.pages.iter().filter(|page| Rc::strong_count(page) == 1).count();
         alone * PAGE + self.rest.len()
     }

@@ -50,9 +50,8 @@
 //! 2. Add one line to `registry.rs`. If one step violates two properties, the earlier line is reported.
 //! 3. Add one row for each new kind of violation to the folder's table in `kinds/`, with the rule that it breaks.
 //!
-//! Another crate implements [`Property`], and passes it to `campaign::Run::property`, or to [`Judge::of`] if it drives
-//! nodes itself. The built-in properties see the private events of `event.rs`, which also cover snapshots, changes of
-//! voters and the outputs of other cores.
+//! Another crate implements [`Property`], and passes it to [`Run::property`](crate::campaign::Run::property). [`events`] has the
+//! types that its events contain.
 
 mod allowances;
 mod built_in;
@@ -62,6 +61,7 @@ pub(crate) mod counter;
 pub(crate) mod deliveries;
 mod election;
 pub(crate) mod event;
+pub mod events;
 mod evidence;
 mod facts;
 pub(crate) mod files;
@@ -95,44 +95,47 @@ mod voters;
 mod warnings;
 
 pub use event::{Observation, ObservedEvent, Seen};
-pub use evidence::Evidence;
 pub use facts::{Details, Fact, Facts};
 pub use interests::Interests;
-pub use judge::{Judge, Options};
-pub use ledger::{Ledger, Mirror, State};
+pub use ledger::{Election, Ledger, Mirror, State};
 pub use mark_log::{BatchMark, MarkLog};
-pub use observation::{
-    Damage, DiskView, Disks, Drill, DurabilityGap, End, Examined, FilesAtRest, Handover, IdleReason, Settle, WorkDone,
-};
-pub use process::canary::Canary;
-pub use process::no_busy_loop::NO_BUSY_LOOP;
-pub(crate) use process::no_busy_loop::steps_max;
+pub use observation::End;
 pub use property::{Property, Violation};
-pub use registry::{all, is_liveness, missing, unjudged};
-pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_count, judged_words};
-pub use step::{ClientResponse, NodeSettings, NodeTime};
+pub use registry::all;
 
 pub(crate) use allowances::Allowances;
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
+pub(crate) use evidence::Evidence;
 pub(crate) use facts::crash::{without_closures, without_values};
 pub(crate) use facts::{ORIGIN, before_numbers};
+pub(crate) use judge::{Judge, Options};
 pub(crate) use node_voters::WrittenVoters;
+pub(crate) use observation::{
+    Damage, DiskView, Disks, Drill, DurabilityGap, Examined, FilesAtRest, Handover, IdleReason, Settle, WorkDone,
+};
+pub(crate) use process::canary::Canary;
 pub(crate) use process::never_panics::NEVER_PANICS;
-pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
+pub(crate) use process::no_busy_loop::{NO_BUSY_LOOP, steps_max};
+pub(crate) use registry::{
+    by_missing, cannot_apply, descriptions, inapplicable, is_liveness, judged_count, judged_words, judging, missing,
+    not_for_kafka, only_for_ours, unjudged,
+};
+pub(crate) use step::{ClientResponse, NodeSettings, NodeTime};
 
 use built_in::BuiltIn;
 use ledger::of_node;
 
 /// Judged by the runner of a scenario: the condition of its `until`, and those of its steps, come true in time.
-pub const UNTIL: &str = "until";
+pub(crate) const UNTIL: &str = "until";
 
 /// Judged by the runner of a scenario: leadership changes as often as its `expect` says.
-pub const LEADER_CHANGES: &str = "leader_changes";
+pub(crate) const LEADER_CHANGES: &str = "leader_changes";
 
 /// Judged by the runner of a scenario: no outage is longer than its `expect` allows.
 pub(crate) const LONGEST_OUTAGE: &str = "longest_outage";
 
 /// Judged by the driver of other cores: a core keeps the rules of the protocol.
+#[doc(hidden)]
 pub const CORE: &str = "core_keeps_rules";
 
 /// The properties that a scenario itself defines, with their statements.

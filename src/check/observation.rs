@@ -14,6 +14,7 @@ use crate::time::Instant;
 
 /// The content of a node's disk, maintained by the driver from the file operations alone.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct DiskView<'a> {
     /// The batches of the log as a reader of the files would see them, ascending and contiguous.
     pub log: &'a MarkLog,
@@ -29,6 +30,7 @@ pub struct DiskView<'a> {
 
 /// A change that a power loss can still undo, although its disk operation completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DurabilityGap {
     /// A create, rename or removal of this file.
     Entry(FileName),
@@ -40,6 +42,7 @@ pub enum DurabilityGap {
 
 /// The damage that a durable fault did to a disk, until its node has recovered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Damage {
     /// The disk is sound, or its node has recovered.
     #[default]
@@ -70,7 +73,13 @@ impl Disks for Vec<DiskView<'_>> {
     }
 }
 
-impl DiskView<'_> {
+impl<'a> DiskView<'a> {
+    /// Files that no fault has touched.
+    #[doc(hidden)]
+    pub fn undamaged(log: &'a MarkLog, durable: usize, quorum: Option<&'a QuorumState>) -> DiskView<'a> {
+        DiskView { log, durable, quorum, lapse: None, damage: Damage::None }
+    }
+
     /// The end of what survives any power loss.
     pub fn durable_end(&self) -> Offset {
         match self.durable {
@@ -80,18 +89,19 @@ impl DiskView<'_> {
     }
 
     /// The durable batch that begins at `base`.
-    pub fn durable_at(&self, base: Offset) -> Option<BatchMark> {
+    pub(crate) fn durable_at(&self, base: Offset) -> Option<BatchMark> {
         self.log.find(base).filter(|&index| index < self.durable).map(|index| self.log[index])
     }
 
     /// The durable batch that ends at `end`.
-    pub fn durable_before(&self, end: Offset) -> Option<BatchMark> {
+    pub(crate) fn durable_before(&self, end: Offset) -> Option<BatchMark> {
         self.log.find_end(end).filter(|&index| index < self.durable).map(|index| self.log[index])
     }
 }
 
 /// Why no file operation of a node is on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum IdleReason {
     /// It has nothing to do.
     Calm,
@@ -101,6 +111,7 @@ pub enum IdleReason {
 
 /// The files of an idle node, and lines that they must contain.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct FilesAtRest<'a> {
     /// Every file, as a process would find it, in the order of their names.
     pub files: &'a [(FileName, Bytes)],
@@ -117,7 +128,8 @@ pub struct FilesAtRest<'a> {
 }
 
 /// A leader was asked to resign or to stop, with the limits for the handover.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Handover {
     /// The epoch that it led.
     pub epoch: Epoch,
@@ -133,6 +145,7 @@ pub struct Handover {
 
 /// One node is cut off from all other nodes of a quiet cluster, and comes back. Clients reach it all the time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Drill {
     /// This follower is cut off for longer than its fetch timeout.
     FollowerCut { node: usize },
@@ -146,6 +159,7 @@ pub enum Drill {
 
 /// A node's answer to a question whose right answer is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Examined {
     pub question: &'static str,
     pub node: usize,
@@ -157,6 +171,7 @@ pub struct Examined {
 
 /// The end of a run, for what can only be judged then.
 #[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
 pub struct End<'a> {
     /// True time.
     pub at: Instant,
@@ -190,6 +205,7 @@ impl<'a> End<'a> {
 
 /// The end of a run, after its faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Settle {
     /// The end of the faults, in true time. From then on links deliver in time, and all nodes are started.
     pub began: Instant,
@@ -200,6 +216,7 @@ pub struct Settle {
 
 /// The work of one node during a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct WorkDone {
     /// The most steps it took within one second of true time.
     pub steps_in_busiest_second: u64,

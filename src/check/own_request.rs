@@ -8,6 +8,7 @@ use crate::ids::Offset;
 
 /// The end of such a request. `request` names it in words.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum OwnRequestEnd {
     /// A read has found the log up to `end`. Appends up to `known` were acknowledged before it began.
     AimedRead { known: Offset, end: Offset },

@@ -9,6 +9,7 @@ pub type Nodes = u64;
 
 /// The faults of a run with `tight_bounds`, at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Reach {
     /// By node: the running members that get its messages, itself included. None if it is no running member.
     pub receivers: Vec<Nodes>,
@@ -22,6 +23,7 @@ pub struct Reach {
 
 /// The limits that follow from the timeouts and promises of the cores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Bounds {
     /// Until a node follows a leader that it can reach.
     pub contact: Duration,

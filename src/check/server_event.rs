@@ -6,6 +6,7 @@ use crate::history::topics::Anomaly;
 
 /// An event of a whole server. Each `waited` counts from the last progress after the faults.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum ServerEvent<'a> {
     Ready,
     /// A member has had enough time to start. `error` is that of the last start that gave up.

@@ -13,6 +13,7 @@ use crate::time::{Instant, Now, Timestamp};
 
 /// A node is about to handle an input.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Step<'a> {
     /// The node's own clocks.
     pub now: Now,
@@ -27,6 +28,7 @@ pub struct Step<'a> {
 
 /// The input of a step.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum StepInput<'a> {
     /// The process starts with these settings.
     Start(&'a NodeSettings),
@@ -77,6 +79,7 @@ pub enum StepInput<'a> {
 ///
 /// It counts for check-quorum and for the fetch timer, and acknowledges no record (R17).
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct SnapshotFetch {
     /// The sender; `None` if the request names no replica.
     pub replica: Option<ReplicaKey>,
@@ -86,6 +89,7 @@ pub struct SnapshotFetch {
 
 /// The response to a FetchSnapshot, without its chunk.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct SnapshotAnswer {
     /// Kafka's error code.
     pub error: i16,
@@ -104,6 +108,7 @@ impl SnapshotAnswer {
 
 /// The settings of a node that decide when something is due.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct NodeSettings {
     /// The number of voters in the configuration. The built-in properties take the voters from the views of the node.
     pub voters: usize,
@@ -128,6 +133,7 @@ pub struct NodeSettings {
 
 /// A request of a client, as far as it decides about the time and the error of its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ClientRequest {
     /// `checksum` and `timestamp` are those in the header of the batch, and identify it.
     Produce {
@@ -156,7 +162,7 @@ pub enum ClientRequest {
 
 impl ClientRequest {
     /// The name of its API.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             ClientRequest::Produce { .. } => "Produce",
             ClientRequest::Fetch { .. } => "Fetch",
@@ -171,6 +177,7 @@ impl ClientRequest {
 
 /// A response to a client, as far as the state of the node decides about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ClientResponse {
     /// Kafka's error code.
     pub error: i16,
@@ -193,6 +200,7 @@ pub trait ResponseFrame: fmt::Debug {
 
 /// An event on a connection that a node has opened.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum Outbound<'a> {
     /// The node connects to this peer. It does not know who a bootstrap server is.
     Opened { peer: usize, is_bootstrap: bool },
@@ -210,6 +218,7 @@ pub enum Outbound<'a> {
 
 /// An action of a node on a connection that another host has opened.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum Inbound<'a> {
     /// The response to the oldest unanswered request of a client leaves.
     Responded(&'a dyn ResponseFrame),
@@ -223,6 +232,7 @@ pub enum Inbound<'a> {
 
 /// The time of a node, and the last moments at which it was kept waiting. All instants are those of its own clock.
 #[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
 pub struct NodeTime {
     pub settings: NodeSettings,
     /// The time of its last step.
@@ -269,13 +279,13 @@ impl NodeTime {
     }
 
     /// How long ago something was due, if the node has missed that moment while it ran.
-    pub fn late_by(&self, due: Instant) -> Option<Duration> {
+    pub(crate) fn late_by(&self, due: Instant) -> Option<Duration> {
         let late = self.now.monotonic.since(due.max(self.running_since));
         (late > ROUNDING).then_some(late)
     }
 
     /// How long it is until this moment, if it has not come yet.
-    pub fn early_by(&self, due: Instant) -> Option<Duration> {
+    pub(crate) fn early_by(&self, due: Instant) -> Option<Duration> {
         let early = due.since(self.now.monotonic);
         (early > ROUNDING).then_some(early)
     }

@@ -40,6 +40,7 @@ pub struct ClusterInfo {
 
 /// The state of a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct QuorumInfo {
     /// The leader's node id, −1 if unknown.
     pub leader: i32,
@@ -57,6 +58,7 @@ pub struct QuorumInfo {
 
 /// The state of one replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ReplicaInfo {
     /// Node id.
     pub id: i32,
@@ -243,7 +245,7 @@ fn replica(state: &told::ReplicaState) -> ReplicaInfo {
 
 impl QuorumInfo {
     /// The lines of `describe --status`. `None` if the leader is not among the voters; Kafka's tool fails then, too.
-    pub fn status(&self, cluster_id: &str) -> Option<String> {
+    pub(crate) fn status(&self, cluster_id: &str) -> Option<String> {
         let leader = self.leader()?;
         let last = self.voters.iter().min_by_key(|voter| voter.end)?;
         let lag_ms = match (leader.last_caught_up, last.last_caught_up) {
@@ -265,7 +267,7 @@ impl QuorumInfo {
     }
 
     /// The table of `describe --replication`. Times are milliseconds, or "… ms ago" if `now` is given.
-    pub fn replication(&self, now: Option<i64>) -> Option<String> {
+    pub(crate) fn replication(&self, now: Option<i64>) -> Option<String> {
         let leader = self.leader()?;
         let time = |at: i64| match now {
             Some(now) if at >= 0 => format!("{} ms ago", (now - at).max(0)),

@@ -12,6 +12,7 @@ pub type Held = Option<u64>;
 
 /// A command and its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct KeyOperation {
     pub key: u32,
     pub command: Command,
@@ -19,6 +20,7 @@ pub struct KeyOperation {
 
 /// An operation without its key. All are linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Command {
     Get,
     Put {
@@ -45,7 +47,7 @@ pub struct Description {
 
 impl Command {
     /// Its name and its effect.
-    pub fn describe(self) -> Description {
+    pub(crate) fn describe(self) -> Description {
         let (name, expects, writes) = match self {
             Command::Get => ("get", None, None),
             Command::Put { value } => ("put", None, Some(Some(value))),
@@ -56,7 +58,7 @@ impl Command {
     }
 
     /// The command with this description.
-    pub fn parse(name: &str, expects: Option<Held>, writes: Option<Held>) -> Option<Command> {
+    pub(crate) fn parse(name: &str, expects: Option<Held>, writes: Option<Held>) -> Option<Command> {
         Some(match (name, expects, writes) {
             ("get", None, None) => Command::Get,
             ("put", None, Some(Some(value))) => Command::Put { value },
@@ -67,7 +69,7 @@ impl Command {
     }
 
     /// The verb for people, and the words after it.
-    pub fn words(self, key: u32) -> (&'static str, String) {
+    pub(crate) fn words(self, key: u32) -> (&'static str, String) {
         match self {
             Command::Get => ("get", format!("key {key}")),
             Command::Put { value } => ("put", format!("{} under key {key}", value::word(value))),
@@ -79,39 +81,42 @@ impl Command {
     }
 
     /// The command on this key.
-    pub fn on(self, key: u32) -> KeyOperation {
+    pub(crate) fn on(self, key: u32) -> KeyOperation {
         KeyOperation { key, command: self }
     }
 
     /// See [`Description::name`].
+    #[doc(hidden)]
     pub fn name(self) -> &'static str {
         self.describe().name
     }
 
     /// See [`Description::expects`].
-    pub fn expects(self) -> Option<Held> {
+    pub(crate) fn expects(self) -> Option<Held> {
         self.describe().expects
     }
 
     /// See [`Description::writes`].
+    #[doc(hidden)]
     pub fn writes(self) -> Option<Held> {
         self.describe().writes
     }
 
     /// The values that a client passes, with their names in files: the expected one, then the new one.
-    pub fn arguments(self) -> impl Iterator<Item = (&'static str, Held)> {
+    pub(crate) fn arguments(self) -> impl Iterator<Item = (&'static str, Held)> {
         let Description { expects, writes, .. } = self.describe();
         let new = writes.flatten().map(|value| (if expects.is_some() { "to" } else { "value" }, Some(value)));
         expects.map(|from| ("from", from)).into_iter().chain(new)
     }
 
     /// Whether its answer tells the value that the key had.
+    #[doc(hidden)]
     pub fn finds_value(self) -> bool {
         self.writes().is_none() || self.expects().is_some()
     }
 
     /// Its answer, without an offset. `found` counts only if it [finds a value](Command::finds_value).
-    pub fn completion(self, found: Held) -> Completion {
+    pub(crate) fn completion(self, found: Held) -> Completion {
         match (self.expects(), self.writes()) {
             (_, None) => Completion::Got { value: found },
             (None, Some(_)) => Completion::Written { offset: None },
@@ -120,7 +125,7 @@ impl Command {
     }
 
     /// Whether the answer says that the key did not have the expected value.
-    pub fn is_refused_by(self, told: &Completion) -> bool {
+    pub(crate) fn is_refused_by(self, told: &Completion) -> bool {
         matches!((self.expects(), told), (Some(expected), Completion::Compared { found, .. }) if expected != *found)
     }
 }

@@ -21,6 +21,7 @@ pub struct Operation {
 
 /// The request of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Invocation {
     /// Appends these values to the log: all of them at adjacent offsets, or none. Each is unique in the history.
     Append {
@@ -43,6 +44,7 @@ pub enum Invocation {
 
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Outcome {
     /// It happened between its invocation and its return.
     Ok(Completion),
@@ -54,6 +56,7 @@ pub enum Outcome {
 
 /// The answer to an operation. A write to a key has an offset in a log, but none on a whole server.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Completion {
     /// The first value is at this offset, and the others follow without a gap.
     Appended { offset: u64 },
@@ -75,26 +78,31 @@ pub enum Completion {
 
 impl Invocation {
     /// A read of a key.
+    #[doc(hidden)]
     pub const fn get(key: u32) -> Invocation {
         Invocation::Key(KeyOperation { key, command: Command::Get })
     }
 
     /// A write to a key.
+    #[doc(hidden)]
     pub const fn put(key: u32, value: u64) -> Invocation {
         Invocation::Key(KeyOperation { key, command: Command::Put { value } })
     }
 
     /// A write that takes effect only if the key has the value `from`.
+    #[doc(hidden)]
     pub const fn cas(key: u32, from: Held, to: u64) -> Invocation {
         Invocation::Key(KeyOperation { key, command: Command::Cas { from, to } })
     }
 
     /// Whether it appends to the log or reads it.
+    #[doc(hidden)]
     pub fn is_on_log(&self) -> bool {
         matches!(self, Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. })
     }
 
     /// `None` for any other operation.
+    #[doc(hidden)]
     pub fn on_key(&self) -> Option<KeyOperation> {
         if let Invocation::Key(operation) = self { Some(*operation) } else { None }
     }
@@ -109,7 +117,7 @@ impl Invocation {
     }
 
     /// Whether the answer is of the kind that this operation gets.
-    pub fn is_answered_by(&self, told: &Completion) -> bool {
+    pub(crate) fn is_answered_by(&self, told: &Completion) -> bool {
         match self {
             Invocation::Append { .. } => matches!(told, Completion::Appended { .. }),
             Invocation::Tail => matches!(told, Completion::Tail { .. }),
@@ -130,7 +138,7 @@ impl From<KeyOperation> for Invocation {
 
 impl Completion {
     /// The value that the operation found under its key, if the answer tells it.
-    pub fn found(&self) -> Option<Held> {
+    pub(crate) fn found(&self) -> Option<Held> {
         if let Completion::Got { value: found } | Completion::Compared { found, .. } = self {
             Some(*found)
         } else {
@@ -139,12 +147,12 @@ impl Completion {
     }
 
     /// The offset of a write to a key.
-    pub fn key_offset(&self) -> Option<u64> {
+    pub(crate) fn key_offset(&self) -> Option<u64> {
         if let Completion::Written { offset } | Completion::Compared { offset, .. } = self { *offset } else { None }
     }
 
     /// Whether it answers an operation that may change something.
-    pub fn is_of_write(&self) -> bool {
+    pub(crate) fn is_of_write(&self) -> bool {
         matches!(self, Completion::Appended { .. } | Completion::Written { .. } | Completion::Compared { .. })
     }
 }
@@ -161,7 +169,7 @@ pub(crate) fn offset_from_file(offset: u64) -> Option<u64> {
 
 impl Operation {
     /// The key and its new value, if the operation is a write that has taken effect or still may.
-    pub fn written(&self) -> Option<(u32, Held)> {
+    pub(crate) fn written(&self) -> Option<(u32, Held)> {
         let KeyOperation { key, command } = self.ask.on_key()?;
         let is_void = match &self.outcome {
             Outcome::Ok(told) => command.is_refused_by(told),
@@ -172,7 +180,7 @@ impl Operation {
     }
 
     /// Whether it had returned when `later` was invoked.
-    pub fn precedes(&self, later: &Operation) -> bool {
+    pub(crate) fn precedes(&self, later: &Operation) -> bool {
         self.returned.is_some_and(|returned| returned < later.invoked)
     }
 }

@@ -24,7 +24,7 @@ use crate::os::usage::{cpu_time, peak_rss_bytes};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
 
-/// How to check.
+/// How to check. Write `..Options::default()` for the fields that you do not need.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// The meaning of the files' words, as the user gave it.
@@ -39,8 +39,16 @@ pub struct Options {
     pub jobs: usize,
 }
 
+impl Default for Options {
+    /// One thread, 1 GiB, and no other limit.
+    fn default() -> Options {
+        Options { hints: Hints::default(), time_max: None, bytes_max: 1 << 30, steps_max: u64::MAX, jobs: 1 }
+    }
+}
+
 /// A history that was checked.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Checked {
     /// The format of the file; `None` if it was not read far enough to know.
     pub format: Option<Format>,
@@ -67,6 +75,7 @@ pub struct Checked {
 
 /// The verdict on a history.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub enum Verdict {
     /// There is an order that explains every answer.
     Linearizable,
@@ -78,6 +87,7 @@ pub enum Verdict {
 
 /// A file that is no history.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum Unreadable {
     /// It cannot be read.
     Load(LoadError),

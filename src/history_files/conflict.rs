@@ -178,6 +178,7 @@ fn plain(text: &str) -> Value {
 
 /// An operation of a conflict: the few operations whose answers contradict each other.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct CoreOperation {
     /// Its index in [`Subject::log`](crate::history::format::Subject::log), or in [`ObjectHistory::entries`] if that log is empty. `None` if a file also has
     /// operations on keys by other programs, which the log cannot hold.

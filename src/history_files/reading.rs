@@ -37,6 +37,7 @@ pub enum Loaded {
 
 /// A file that cannot be read, or not unpacked.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum LoadError {
     /// It cannot be read.
     Io(io::Error),

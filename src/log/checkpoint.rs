@@ -25,6 +25,7 @@ use crate::log::{EpochIndex, EpochStart, LogId, MetaProperties, OwnProperties};
 
 /// An error in the text of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct TextError {
     /// The position in the file, in bytes.
     pub at: u64,

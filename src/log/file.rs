@@ -12,6 +12,7 @@ use crate::log::SnapshotId;
 /// A file in a node's data directory, with Kafka's name. `Display` gives the path below `log.dirs`, and `parse` reads
 /// it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum FileName {
     /// `meta.properties`, in the root.
     MetaProperties,
@@ -46,6 +47,7 @@ pub enum FileName {
 /// The files that are replaced as a whole: a new file is written beside the old one, synced and renamed, and the
 /// directory is synced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum Replaced {
     MetaProperties,
     /// `recovery-point-offset-checkpoint`.
@@ -58,6 +60,7 @@ pub enum Replaced {
 
 /// The two directories of a node. A create, rename or removal is durable only after a sync of its directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum Directory {
     /// `log.dirs` itself.
     Root,
@@ -67,6 +70,7 @@ pub enum Directory {
 
 /// A file operation. The driver carries them out one after another (R1).
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum FileOp {
     /// Write these buffers at a position. The file is created if it does not exist.
     Write { file: FileName, at: u64, bytes: Vec<Bytes> },
@@ -130,6 +134,7 @@ impl FileName {
     }
 
     /// The directory that contains the file.
+    #[doc(hidden)]
     pub fn directory(self) -> Directory {
         match self {
             FileName::MetaProperties | FileName::RecoveryPoint => Directory::Root,
@@ -172,7 +177,7 @@ impl Replaced {
     ];
 
     /// The name of the file.
-    pub fn file(self) -> FileName {
+    pub(crate) fn file(self) -> FileName {
         match self {
             Replaced::MetaProperties => FileName::MetaProperties,
             Replaced::RecoveryPoint => FileName::RecoveryPoint,

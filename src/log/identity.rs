@@ -16,6 +16,7 @@ pub struct LogId(pub u64);
 
 /// The id of a replica's log, and whether it can still change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum LogIdentity {
     /// A later leader may replace the first batch. Such a log has no record of a client.
     Tentative(LogId),
@@ -25,6 +26,7 @@ pub enum LogIdentity {
 
 /// The facts that the first batches of a log show.
 #[derive(Clone, Copy, Debug, Default)]
+#[non_exhaustive]
 pub struct Beginning {
     /// `None` unless the batch at offset 0 was among them.
     pub id: Option<LogId>,
@@ -33,6 +35,7 @@ pub struct Beginning {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Writer {
     Client,
     KafkaController,
@@ -40,7 +43,7 @@ pub enum Writer {
 
 impl LogId {
     /// The id of the log that begins with this batch. The epoch does not count, because no checksum covers it.
-    pub fn of(first: &RecordBatch) -> LogId {
+    pub(crate) fn of(first: &RecordBatch) -> LogId {
         let mut digest = Digest::new();
         digest.word(first.header.max_timestamp.0.cast_unsigned());
         digest.bytes(&first.body);
@@ -48,7 +51,7 @@ impl LogId {
     }
 
     /// Reads the text of `Display`; `None` if it is damaged.
-    pub fn parse(text: &str) -> Option<LogId> {
+    pub(crate) fn parse(text: &str) -> Option<LogId> {
         let (digits, _checksum) = text.split_once('-')?;
         let id = LogId(u64::from_str_radix(digits, 16).ok()?);
         (id.to_string() == text).then_some(id)
@@ -64,19 +67,20 @@ impl fmt::Display for LogId {
 
 impl LogIdentity {
     /// The id, final or not.
-    pub fn id(self) -> LogId {
+    pub(crate) fn id(self) -> LogId {
         let (LogIdentity::Tentative(id) | LogIdentity::Final(id)) = self;
         id
     }
 
     /// The id, if it is final.
-    pub fn final_id(self) -> Option<LogId> {
+    pub(crate) fn final_id(self) -> Option<LogId> {
         if let LogIdentity::Final(id) = self { Some(id) } else { None }
     }
 }
 
 impl Beginning {
     /// Follows the next batch of the log.
+    #[doc(hidden)]
     pub fn add(&mut self, batch: &RecordBatch) {
         if batch.base_offset() == Offset::ZERO {
             self.id = Some(LogId::of(batch));

@@ -122,14 +122,14 @@ impl Layout {
 
     /// The operations that record that this node's id has never voted: they write a quorum-state of epoch 0. A voter
     /// without this file may have lost its disk, and asks the other voters before it votes.
-    pub fn vouch_for_new_voter() -> Vec<FileOp> {
+    pub(crate) fn vouch_for_new_voter() -> Vec<FileOp> {
         let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::QuorumState) }];
         Replaced::QuorumState.replace(QuorumState::NEW_VOTER.to_text(), &mut out);
         out
     }
 
     /// The operations that write the bootstrap checkpoint of a dynamic quorum. They come before those of [`Layout::format`].
-    pub(crate) fn bootstrap(voters: &[VoterRecord]) -> Vec<FileOp> {
+    pub fn bootstrap(voters: &[VoterRecord]) -> Vec<FileOp> {
         let (file, bytes) = (FileName::TakenSnapshot, vec![Snapshot::bootstrap(voters).encode(PIECE_BYTES)]);
         vec![
             FileOp::Remove { file },
@@ -141,7 +141,7 @@ impl Layout {
     }
 
     /// The operations that replace `meta.properties`, for another directory id (R24) or the id of the log (R28).
-    pub(crate) fn replace_meta(meta: &MetaProperties, own: &OwnProperties) -> Vec<FileOp> {
+    pub fn replace_meta(meta: &MetaProperties, own: &OwnProperties) -> Vec<FileOp> {
         let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::MetaProperties) }];
         let text = checkpoint::write_meta(meta) + &checkpoint::write_own_properties(own);
         Replaced::MetaProperties.replace(text, &mut out);
@@ -149,7 +149,7 @@ impl Layout {
     }
 
     /// The operations that add a directory id to `meta.properties`, if that is the only thing missing.
-    pub fn complete(meta: &[u8], id: DirectoryId) -> Option<Vec<FileOp>> {
+    pub(crate) fn complete(meta: &[u8], id: DirectoryId) -> Option<Vec<FileOp>> {
         let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::MetaProperties) }];
         Replaced::MetaProperties.replace(checkpoint::complete_meta(meta, id)?, &mut out);
         Some(out)
@@ -193,6 +193,7 @@ impl Layout {
     }
 
     /// The offset after the last planned record.
+    #[doc(hidden)]
     pub fn end(&self) -> Offset {
         self.segments.last().map_or(self.start, Segment::end)
     }
@@ -218,7 +219,7 @@ impl Layout {
     }
 
     /// The operations for the [`BackgroundQueue`](crate::log::BackgroundQueue) that raise the recovery point.
-    pub(crate) fn raise_recovery_point(&mut self, point: Offset) -> Vec<FileOp> {
+    pub fn raise_recovery_point(&mut self, point: Offset) -> Vec<FileOp> {
         assert!(point <= self.end(), "the recovery point {point} is beyond the log's end {}", self.end());
         let mut out = Vec::new();
         self.move_recovery_point(point, &mut out);
@@ -226,7 +227,7 @@ impl Layout {
     }
 
     /// Sets the end of the committed records for the next writes of the recovery point (R29).
-    pub(crate) fn set_committed(&mut self, end: Offset) {
+    pub fn set_committed(&mut self, end: Offset) {
         self.committed = end;
     }
 
@@ -236,13 +237,13 @@ impl Layout {
     }
 
     /// The `.index` file that must be read and passed to [`Layout::keep_index`] before this data can be located.
-    pub(crate) fn missing_index(&self, what: &Stored) -> Option<FileRange> {
+    pub fn missing_index(&self, what: &Stored) -> Option<FileRange> {
         let Stored::Log { from, .. } = *what else { return None };
         self.segment_at(from)?.index_file().filter(|range| self.index(range.file).is_none())
     }
 
     /// Keeps the content of an `.index` file for the next reads. Returns false if the file is damaged, or its segment is gone.
-    pub(crate) fn keep_index(&mut self, file: FileName, bytes: Bytes) -> bool {
+    pub fn keep_index(&mut self, file: FileName, bytes: Bytes) -> bool {
         let FileName::Index(base) = file else { return false };
         let is_plausible = self.segment_at(base).is_some_and(|segment| segment.admits_index(&bytes));
         if is_plausible {

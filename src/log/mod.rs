@@ -31,26 +31,27 @@ pub(crate) mod snapshot;
 mod snapshot_writer;
 pub(crate) mod verification;
 
-pub use epochs::{EpochIndex, EpochStart};
-pub use file::{FileName, FileOp, FileRange};
+pub use epochs::EpochStart;
+pub use file::{Directory, FileName, FileOp, FileRange, Replaced};
+pub use identity::{LogId, LogIdentity};
 pub use layout::Layout;
-pub use log::{Log, Position, Slice};
-pub use producers::{Admission, ProducerTable, SequenceError};
-pub use queue::{FileQueue, QueuedOp};
-
-pub(crate) use background::BackgroundQueue;
+pub use layout::snapshots::SnapshotOp;
+pub use producers::SequenceError;
 pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError, RecoveryOptions};
+pub use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
 pub use snapshot::Snapshot;
 pub use snapshot_writer::SnapshotWriter;
 
-pub use identity::LogIdentity;
-pub(crate) use identity::{Beginning, LogId, Writer};
-pub(crate) use layout::snapshots::SnapshotOp;
+pub(crate) use background::BackgroundQueue;
+pub(crate) use epochs::EpochIndex;
+pub(crate) use identity::{Beginning, Writer};
+pub(crate) use log::{Log, Slice};
+pub(crate) use producers::ProducerTable;
+pub(crate) use queue::{FileQueue, QueuedOp};
 pub(crate) use recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
 pub(crate) use recovery::aside::{Aside, Kept};
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
-pub use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
 pub(crate) use segment::FirstBatch;
 
 use std::fmt;
@@ -72,6 +73,7 @@ pub struct LoadId(pub u64);
 
 /// A change that the replica needs to be durable. It is complete when a power loss can no longer undo it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DiskOp {
     /// The first operation of every incarnation (R12): sync all files that recovery has kept, and their directories.
     Adopt,
@@ -94,6 +96,7 @@ pub enum DiskOp {
 
 /// Data to read from the disk, independently of the order of disk operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Stored {
     /// Whole batches from the one that contains `from` on: about `bytes_max` bytes, but at least one batch.
     Log { from: Offset, bytes_max: usize },
@@ -144,6 +147,7 @@ pub struct MetaProperties {
 
 /// The lines that kraftbed adds to `meta.properties`. Kafka ignores them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct OwnProperties {
     /// The directory ids that the node has given up, the last one first (R24).
     pub former_directories: Vec<DirectoryId>,

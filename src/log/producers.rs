@@ -49,6 +49,7 @@ pub struct ProducerTable {
 
 /// Why a batch with a sequence number is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum SequenceError {
     /// Error 45: a gap. Also an unknown producer that does not begin at 0, if no producer was ever forgotten.
     OutOfOrder,
@@ -84,6 +85,7 @@ struct Written {
 
 impl ProducerTable {
     /// An empty table for at most `producers_max` producers.
+    #[doc(hidden)]
     pub fn new(producers_max: usize) -> ProducerTable {
         let (written, newest) = (BTreeMap::new(), BTreeMap::new());
         ProducerTable { written, newest, producers_max, has_removed: false, stable: Offset::ZERO }
@@ -163,6 +165,7 @@ impl ProducerTable {
 
     /// Whether `batch` may be appended. The table has the batches from `log_start` on, and those of a snapshot. Batches without
     /// a producer id always may.
+    #[doc(hidden)]
     pub fn admit(&self, batch: &RecordBatch, log_start: Offset) -> Result<Admission, SequenceError> {
         let Some(next) = Written::of(batch) else { return Ok(Admission::Append) };
         let window = self.window(batch.header.producer_id);
@@ -197,6 +200,7 @@ impl ProducerTable {
     }
 
     /// Registers an appended batch. Its sequence number is not checked, because the leader has accepted it.
+    #[doc(hidden)]
     pub fn record(&mut self, batch: &RecordBatch) {
         let Some(mut written) = Written::of(batch) else { return };
         let id = batch.header.producer_id;
@@ -217,6 +221,7 @@ impl ProducerTable {
     }
 
     /// Removes the batches from `end` on, which is not below the stable offset.
+    #[doc(hidden)]
     pub fn truncate(&mut self, end: Offset) {
         for id in self.newest.split_off(&end).into_values() {
             let batches = self.written.get_mut(&id).expect("invariant: a producer with a newest batch has one");
@@ -232,6 +237,7 @@ impl ProducerTable {
 
     /// The log will never be truncated below `offset`, its high watermark. Data that only such a truncation would need
     /// may be removed.
+    #[doc(hidden)]
     pub fn stable(&mut self, offset: Offset) {
         let is_first = self.stable == Offset::ZERO;
         self.stable = self.stable.max(offset);
@@ -246,17 +252,19 @@ impl ProducerTable {
     }
 
     /// The number of known producers.
+    #[doc(hidden)]
     pub fn len(&self) -> usize {
         self.written.len().min(self.producers_max)
     }
 
     /// The number of producers in memory: the known ones, and those that a truncation may make known again.
+    #[doc(hidden)]
     pub fn len_in_memory(&self) -> usize {
         self.written.len()
     }
 
     /// Whether no producer is in memory.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.written.is_empty()
     }
 

@@ -80,19 +80,25 @@ pub struct Recovered {
     /// The offset after the last remaining record.
     pub end: Offset,
     /// The epochs of the remaining records.
+    #[doc(hidden)]
     pub epochs: EpochIndex,
     /// The producers of the remaining records.
+    #[doc(hidden)]
     pub producers: ProducerTable,
     /// The newest batches up to `end`, as many as may stay in memory.
+    #[doc(hidden)]
     pub tail: Vec<RecordBatch>,
     /// The first offsets of the older batches, where a truncation may have to end.
+    #[doc(hidden)]
     pub cold: Vec<Offset>,
     /// All remaining control records, with their offsets.
+    #[doc(hidden)]
     pub controls: Vec<(Offset, ControlRecord)>,
     /// The epoch of the `recovering` marker, or the one to write into it because synced data is missing (R11).
     pub recovering: Option<Epoch>,
     /// The parts of files that are not used, and why.
     pub cuts: Vec<Cut>,
+    #[doc(hidden)]
     pub snapshots: FoundSnapshots,
 }
 
@@ -117,6 +123,11 @@ impl Recovered {
         }
     }
 
+    /// Whether the directory has a recovery point. If not, it needs [`Layout::begin_recovery_point`].
+    pub fn has_recovery_point(&self) -> bool {
+        self.snapshots.has_recovery_point
+    }
+
     /// Makes these the first voters of a dynamic quorum, as its bootstrap checkpoint does. Only the voters of such a quorum can change.
     #[must_use]
     pub fn with_first_voters(mut self, voters: &[VoterRecord]) -> Recovered {
@@ -128,6 +139,7 @@ impl Recovered {
 /// A part of a file that recovery does not use: the end of a segment, which it removes, or a small file that it cannot
 /// read.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Cut {
     pub file: FileName,
     /// The first byte of the part.
@@ -144,6 +156,7 @@ pub struct Cut {
 
 /// Why a node cannot start.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct RecoveryError {
     pub file: FileName,
     /// The position in the file, in bytes.
@@ -160,6 +173,7 @@ impl fmt::Display for RecoveryError {
 
 /// The next step that recovery requests from its driver.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum Demand {
     /// Read this range and call [`Recovery::supply`]. For a missing file, supply no bytes.
     Read(FileRange),
@@ -324,7 +338,7 @@ impl Recovery {
 
     /// Where a file of the log is missing or empty whose records were durable once: its first offset, and that of the next file. No
     /// power loss removes such a file. The repairs would remove all later ones, too, so a driver may refuse the first repair.
-    pub fn missing_file(&self) -> Option<(Offset, Offset)> {
+    pub(crate) fn missing_file(&self) -> Option<(Offset, Offset)> {
         self.scan.gap().filter(|(from, _)| self.texts.synced.may_include(*from))
     }
 

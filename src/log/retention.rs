@@ -11,6 +11,7 @@ use crate::time::Timestamp;
 
 /// When a node takes snapshots, and which records it keeps. The defaults are Kafka's, except that nothing is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct SnapshotSettings {
     /// (`kraftbed.log.cleanup`.)
     pub cleanup: Cleanup,
@@ -37,6 +38,7 @@ pub struct SnapshotSettings {
 
 /// Whether the records below a snapshot are removed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Cleanup {
     /// Snapshots only shorten the start of the node.
     #[default]
@@ -46,6 +48,7 @@ pub enum Cleanup {
 
 /// A snapshot that has its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct SnapshotFile {
     pub bytes: u64,
     /// The time in its header.
@@ -81,7 +84,7 @@ impl Default for SnapshotSettings {
 impl SnapshotSettings {
     /// The size from which a snapshot ends the active segment. Cleaning removes only whole segments, and recovery reads the
     /// whole segment in which the snapshot ends. A log that is kept gets fewer and larger files.
-    pub fn roll_bytes(&self) -> u64 {
+    pub(crate) fn roll_bytes(&self) -> u64 {
         match self.cleanup {
             Cleanup::Keep => self.snapshot_bytes.saturating_mul(3),
             Cleanup::Delete => 0,

@@ -31,6 +31,7 @@ use crate::time::Timestamp;
 
 /// The state that the committed records below `id.end` leave.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Snapshot {
     pub id: SnapshotId,
     /// The time in the header. In this node's snapshots it comes from the node's clock, because clients set the times of records.
@@ -38,11 +39,13 @@ pub struct Snapshot {
     /// The last KRAFT_VERSION and KRAFT_VOTERS records of the log.
     pub controls: Vec<ControlRecord>,
     /// `None` in a snapshot of Kafka's controllers.
+    #[doc(hidden)]
     pub state: Option<SnapshotState>,
 }
 
 /// The data records of a snapshot of kraftbed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct SnapshotState {
     pub producers: ProducerTable,
     /// The index for searches by timestamp.
@@ -53,6 +56,7 @@ pub struct SnapshotState {
 
 impl Snapshot {
     /// The bootstrap checkpoint of a dynamic quorum with these first voters. (Kafka: `Formatter.writeDynamicQuorumSnapshot`.)
+    #[doc(hidden)]
     pub fn bootstrap(voters: &[VoterRecord]) -> Snapshot {
         let controls = vec![ControlRecord::KRaftVersion(1), ControlRecord::Voters(voters.to_vec())];
         Snapshot { id: SnapshotId::BOOTSTRAP, written: Timestamp(0), controls, state: None }
@@ -100,7 +104,7 @@ impl Snapshot {
     }
 
     /// Only the time in the header, if the batches of the file are undamaged and end with the footer.
-    pub fn parse_written(bytes: &Bytes) -> Option<Timestamp> {
+    pub(crate) fn parse_written(bytes: &Bytes) -> Option<Timestamp> {
         let mut batches = Batches::of(bytes);
         let first = batches.next()?.ok().filter(|first| first.is_control() && first.base_offset() == Offset::ZERO)?;
         let header = first.records().next()?.ok()?;
@@ -113,7 +117,7 @@ impl Snapshot {
     }
 
     /// [`Snapshot::parse`] in a node that may have planted bugs.
-    pub fn verify(id: SnapshotId, bytes: &Bytes, plants: Plants) -> Result<Snapshot, DecodeError> {
+    pub(crate) fn verify(id: SnapshotId, bytes: &Bytes, plants: Plants) -> Result<Snapshot, DecodeError> {
         match plants.contains(Plant::SnapshotSkipsChecksums) {
             true => Snapshot::parse(id, &with_new_checksums(bytes)),
             false => Snapshot::parse(id, bytes),
@@ -121,6 +125,7 @@ impl Snapshot {
     }
 
     /// The bytes of the file. A record has at most `piece_bytes` of a section.
+    #[doc(hidden)]
     pub fn encode(&self, piece_bytes: usize) -> Bytes {
         let control =
             |base, records: &[ControlRecord]| BatchBuilder::control(base, self.id.epoch, self.written, records);
@@ -141,7 +146,7 @@ impl Snapshot {
     }
 
     /// The values of the data records.
-    pub fn values(&self, piece_bytes: usize) -> Vec<Bytes> {
+    pub(crate) fn values(&self, piece_bytes: usize) -> Vec<Bytes> {
         let mut values = Vec::new();
         self.each_value(piece_bytes, &mut |value| values.push(Bytes::copy_from_slice(value)));
         values
@@ -167,19 +172,19 @@ impl Snapshot {
     }
 
     /// The writer of the records that the snapshot replaces.
-    pub fn writer(&self) -> Writer {
+    pub(crate) fn writer(&self) -> Writer {
         if self.state.is_some() { Writer::Client } else { Writer::KafkaController }
     }
 
     /// The control records with the offset from which they count. (Kafka: `KRaftControlRecordStateMachine`.)
-    pub fn placed_controls(&self) -> impl Iterator<Item = (Offset, ControlRecord)> {
+    pub(crate) fn placed_controls(&self) -> impl Iterator<Item = (Offset, ControlRecord)> {
         self.controls.iter().map(|control| (self.id.last_offset(), control.clone()))
     }
 }
 
 impl SnapshotState {
     /// Parses the values of the data records; `None` if they are not kraftbed's.
-    pub fn parse(id: SnapshotId, values: &[Bytes]) -> Result<Option<SnapshotState>, DecodeError> {
+    pub(crate) fn parse(id: SnapshotId, values: &[Bytes]) -> Result<Option<SnapshotState>, DecodeError> {
         let Some(mut first) = values.first().and_then(|first| first.strip_prefix(MARK)) else { return Ok(None) };
         let malformed = |what| DecodeError::new(0, what, "the format of kraftbed", "other bytes");
         let (Ok(version), Ok(end), Ok(epoch)) = (first.try_get_u16(), first.try_get_u64(), first.try_get_u32()) else {

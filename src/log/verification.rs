@@ -41,6 +41,7 @@ enum Stage {
 
 /// The result of a check.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct Verified {
     /// From the base offset of the segment to the end of the records that were to be verified.
     pub offsets: Range<Offset>,
@@ -48,6 +49,7 @@ pub struct Verified {
 }
 
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum SegmentState {
     Intact,
     /// The records are intact, but an index file is missing or differs from this content.
@@ -60,6 +62,7 @@ pub enum SegmentState {
 
 /// The right content of the index files of one segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct IndexFiles {
     pub base: Offset,
     pub offset_index: Bytes,

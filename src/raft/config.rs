@@ -10,6 +10,7 @@ use crate::raft::membership::state::VoterSettings;
 
 /// The configuration of a replica. The defaults are those of today's Kafka (`QuorumConfig`).
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Config {
     /// The replica's id. (`node.id`.)
     pub id: ReplicaId,

@@ -6,6 +6,7 @@ use crate::ids::{Offset, ReplicaId};
 
 /// A difference between two logs that Raft must not resolve, because acknowledged records would be lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Conflict {
     /// The replica has refused a request, because the sender's log began apart from its own (R28). `is_only_leader`: the sender
     /// leads, and this replica hears no other leader.

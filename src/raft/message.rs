@@ -14,6 +14,7 @@ use crate::record::RecordBatch;
 /// A Kafka error code as raft uses it. (Kafka: `Errors`.)
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(i16)]
+#[non_exhaustive]
 pub enum ErrorCode {
     UnknownServerError = -1,
     None = 0,
@@ -57,6 +58,7 @@ impl ErrorCode {
 
 /// A request from one replica to another.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub enum Request {
     /// A vote (KIP-595) or a pre-vote (KIP-996).
     Vote(VoteRequest),
@@ -70,7 +72,7 @@ pub enum Request {
 
 impl Request {
     /// The sender, if the request names it.
-    pub fn sender(&self) -> Option<ReplicaId> {
+    pub(crate) fn sender(&self) -> Option<ReplicaId> {
         match self {
             Request::Vote(request) => request.candidate.map(|key| key.id),
             Request::BeginQuorumEpoch(request) => request.leader,
@@ -153,6 +155,7 @@ pub struct FetchRequest {
 
 /// The high watermark in a fetch (KIP-1166).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum SaidHighWatermark {
     /// The version has no such field, so the leader never answers early because of it.
     Unsaid,
@@ -177,6 +180,7 @@ pub struct Response {
 
 /// The part of a response that depends on the request.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub enum ResponseBody {
     /// Whether the vote (or pre-vote) is granted.
     Vote { granted: bool },
@@ -190,7 +194,7 @@ pub enum ResponseBody {
 
 impl ResponseBody {
     /// The body of a response that contains only an epoch, a leader and perhaps an error.
-    pub fn without_result(request: &Request, log_start: Offset) -> ResponseBody {
+    pub(crate) fn without_result(request: &Request, log_start: Offset) -> ResponseBody {
         match request {
             Request::Vote(_) => ResponseBody::Vote { granted: false },
             Request::BeginQuorumEpoch(_) => ResponseBody::BeginQuorumEpoch,
@@ -213,13 +217,14 @@ pub struct FetchResponse {
 
 impl FetchResponse {
     /// A response without records and without a high watermark.
-    pub fn without_result(log_start: Offset) -> FetchResponse {
+    pub(crate) fn without_result(log_start: Offset) -> FetchResponse {
         FetchResponse { high_watermark: None, log_start, found: Fetched::Records(Vec::new()) }
     }
 }
 
 /// The result of a fetch.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub enum Fetched {
     /// The logs agree below the requested offset. These batches follow, perhaps none.
     Records(Vec<RecordBatch>),
@@ -256,6 +261,7 @@ pub struct FetchSnapshotResponse {
 
 /// The result of a FetchSnapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum SnapshotChunk {
     /// The response has an error.
     None,
@@ -277,6 +283,7 @@ pub struct ProbeAnswer {
 
 /// A request to change the voters (KIP-853).
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum VoterChange {
     /// AddRaftVoter. Without `waits_for_commit`, it is answered at the append.
     Add { key: ReplicaKey, listeners: Vec<Listener>, waits_for_commit: bool },
@@ -290,6 +297,7 @@ pub enum VoterChange {
 
 /// The answer to a [`VoterChange`].
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ChangeOutcome {
     /// Kafka's error code; 0 if the change is made.
     pub error: i16,

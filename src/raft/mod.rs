@@ -214,18 +214,22 @@ pub(crate) mod view;
 pub(crate) mod voters;
 
 pub use config::Config;
-pub use message::{ErrorCode, Request, Response};
-pub use note::Note;
+pub use conflict::Conflict;
+pub use membership::state::VoterSettings;
+pub use message::{
+    BeginQuorumEpochRequest, ChangeOutcome, EndQuorumEpochRequest, ErrorCode, FetchRequest, FetchResponse,
+    FetchSnapshotRequest, FetchSnapshotResponse, Fetched, ProbeAnswer, Request, Response, ResponseBody,
+    SaidHighWatermark, SnapshotChunk, VoteRequest, VoterChange,
+};
+pub use note::{Note, SnapshotNote, VoterNote};
 pub use replica::Replica;
-pub use step::{Effect, Input};
-pub use view::{Progress, Published, RoleKind, View, VoteRight};
-pub use voters::{Voter, VoterHistory, VoterSet};
+pub use step::{Effect, Input, Piece};
+pub use view::{Progress, Published, RoleKind, View};
+pub use voters::{KRAFT_VERSIONS, Voter, VoterSet};
 
-pub(crate) use conflict::Conflict;
-pub(crate) use membership::state::VoterSettings;
 pub(crate) use membership::voters_found;
-pub use note::{SnapshotNote, VoterNote};
-pub(crate) use voters::KRAFT_VERSIONS;
+pub(crate) use view::VoteRight;
+pub(crate) use voters::VoterHistory;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SequenceError;
@@ -246,6 +250,7 @@ pub struct LinkId(pub u64);
 
 /// When a Produce is acknowledged. (Kafka: `acks`.)
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Acks {
     /// `acks=0`: never. The ticket is answered all the same, so that the node can forget it.
     None,
@@ -269,6 +274,7 @@ pub struct ReadLimits {
 
 /// Why a request got no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum CallError {
     /// The connection was lost, or could not be opened.
     Disconnected,
@@ -278,6 +284,7 @@ pub enum CallError {
 
 /// The receiver of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Destination {
     /// The receiving replica; `None` for a bootstrap server with an unknown id.
     pub replica: Option<ReplicaKey>,
@@ -287,6 +294,7 @@ pub struct Destination {
 
 /// The response to a ticket.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub enum TicketResponse {
     /// To a request of a peer.
     Response(Response),
@@ -302,6 +310,7 @@ pub enum TicketResponse {
 
 /// The outcome of a proposal that was appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Proposed {
     /// The batches are committed at this base offset.
     Committed(Offset),
@@ -315,6 +324,7 @@ pub enum Proposed {
 
 /// Why a request had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Refusal {
     /// This node does not lead. The id is that of the durably known leader.
     NotLeader(Option<ReplicaId>),

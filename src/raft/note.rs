@@ -9,6 +9,7 @@ use crate::raft::message::VoterChange;
 
 /// An event inside a replica. Every variant of the enums in this file appears in a golden script (`tests/tidy.rs`).
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Note {
     /// The role or the epoch changed.
     Became { role: RoleKind, epoch: Epoch, leader: Option<ReplicaId> },
@@ -49,6 +50,7 @@ pub enum Note {
 
 /// An event about snapshots. It is no [`Note`], because that type is part of the format of traces.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum SnapshotNote {
     /// A snapshot that this node has taken is durable under its name.
     Saved { id: SnapshotId, bytes: u64 },
@@ -77,6 +79,7 @@ pub enum SnapshotNote {
 
 /// An event about the voters, their addresses, or this replica's key.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum VoterNote {
     /// These voters are in force: at the start of a node in a dynamic quorum, and after each change of their keys or of the
     /// version. `offset` is that of their record; `None` if the bootstrap checkpoint or the configuration names them.

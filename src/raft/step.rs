@@ -20,6 +20,7 @@ use crate::time::Instant;
 
 /// An input from the driver to the replica.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum Input {
     /// Time has passed; a deadline may have come.
     Tick,
@@ -59,6 +60,7 @@ pub enum Input {
 
 /// An effect of a step. The driver carries them out in order.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum Effect {
     /// Send a request. It replaces an unanswered request to the same destination.
     Send { to: Destination, call: CallId, body: Request },
@@ -106,6 +108,7 @@ pub enum Effect {
 
 /// The part of a segment that an [`Effect::Verify`] is about.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub enum Piece {
     /// The beginning of the segment with the record at `from`. The check ends at `flushed` at the latest.
     First { from: Offset, flushed: Offset },
@@ -115,12 +118,12 @@ pub enum Piece {
 
 impl Effect {
     /// Whether the effect sends something, and so must pass the gate.
-    pub fn is_frame(&self) -> bool {
+    pub(crate) fn is_frame(&self) -> bool {
         matches!(self, Effect::Send { .. } | Effect::Answer { .. }) || self.is_maintenance_frame()
     }
 
     /// Whether the effect sends something about a snapshot or a change of voters.
-    pub fn is_maintenance_frame(&self) -> bool {
+    pub(crate) fn is_maintenance_frame(&self) -> bool {
         matches!(
             self,
             Effect::SendFetchSnapshot { .. }
@@ -131,7 +134,7 @@ impl Effect {
     }
 
     /// The request that the effect sends.
-    pub fn call(&self) -> Option<CallId> {
+    pub(crate) fn call(&self) -> Option<CallId> {
         match self {
             Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::Probe { call, .. } => {
                 Some(*call)

@@ -6,6 +6,7 @@ use crate::time::Timestamp;
 
 /// The six roles. (Kafka: `EpochState`.)
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum RoleKind {
     /// Knows no leader that it could follow; may have voted.
     Unattached,
@@ -61,6 +62,7 @@ pub enum VoteRight {
 
 /// The replica's state in memory. Only for checkers and reports.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct View<'a> {
     /// The replica's id and directory.
     pub key: ReplicaKey,
@@ -87,8 +89,32 @@ pub struct View<'a> {
     pub epoch_start: Option<Offset>,
 }
 
+impl<'a> View<'a> {
+    /// A replica that has no record, and has seen no epoch.
+    #[doc(hidden)]
+    pub fn of_empty_log(key: ReplicaKey, voters: &'a VoterSet) -> View<'a> {
+        View {
+            key,
+            role: RoleKind::Unattached,
+            epoch: Epoch::ZERO,
+            leader: None,
+            vote: None,
+            high_watermark: None,
+            log_start: Offset::ZERO,
+            flushed: Offset::ZERO,
+            log_end: Offset::ZERO,
+            last_epoch: Epoch::ZERO,
+            voters,
+            is_recovering: false,
+            is_unsure: false,
+            epoch_start: None,
+        }
+    }
+}
+
 /// The state at the last time when everything was durable. Frames may contain it (R5).
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Published<'a> {
     pub epoch: Epoch,
     /// The leader of the epoch, if known.
@@ -109,6 +135,7 @@ pub struct Published<'a> {
 
 /// The progress of a replica, for DescribeQuorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Progress {
     /// The replica's id and directory.
     pub key: ReplicaKey,

@@ -18,6 +18,7 @@ use crate::time::Timestamp;
 
 /// The decoded 61 bytes before the records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct BatchHeader {
     /// The offset of the first record.
     pub base_offset: Offset,
@@ -47,6 +48,7 @@ pub struct BatchHeader {
 
 /// A record batch. Its checksum is verified when it is parsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct RecordBatch {
     /// The decoded header.
     pub header: BatchHeader,
@@ -56,6 +58,7 @@ pub struct RecordBatch {
 
 /// Why bytes are not a valid record batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Fault {
     /// The format is wrong, or not supported.
     Malformed,
@@ -65,6 +68,7 @@ pub enum Fault {
 
 /// An error in the bytes of a record batch or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct DecodeError {
     pub fault: Fault,
     /// The position of the error, in bytes from the start of the buffer.
@@ -86,7 +90,12 @@ impl std::error::Error for DecodeError {}
 impl DecodeError {
     /// An error for malformed bytes.
     #[cold]
-    pub fn new(at: usize, what: &'static str, expected: impl Into<String>, found: impl fmt::Display) -> DecodeError {
+    pub(crate) fn new(
+        at: usize,
+        what: &'static str,
+        expected: impl Into<String>,
+        found: impl fmt::Display,
+    ) -> DecodeError {
         DecodeError { fault: Fault::Malformed, at, what, expected: expected.into(), found: found.to_string() }
     }
 }
@@ -121,6 +130,7 @@ impl RecordBatch {
     /// Parses the records of a Produce: exactly one batch, without any bytes after it. No leader has stamped it yet, so
     /// its leader epoch may be negative and is then read as 0. (The Java producer sends −1. Kafka:
     /// `ProduceRequest.validateRecords`.)
+    #[doc(hidden)]
     pub fn parse_produced(buffer: &Bytes) -> Result<RecordBatch, DecodeError> {
         let batch = parse_at(buffer, 0, Stamped::No)?;
         if batch.size_bytes() < buffer.len() {
@@ -136,6 +146,7 @@ impl RecordBatch {
     }
 
     /// Adds the header and the body to a list of buffers. The body is not copied.
+    #[doc(hidden)]
     pub fn gather(&self, out: &mut Vec<Bytes>) {
         out.push(Bytes::copy_from_slice(&self.encode_header()));
         out.push(self.body.clone());
@@ -169,6 +180,7 @@ impl RecordBatch {
 
     /// The same batch at another place in the log. The checksum does not cover the changed fields.
     #[must_use]
+    #[doc(hidden)]
     pub fn stamped(&self, base_offset: Offset, leader_epoch: Epoch) -> RecordBatch {
         RecordBatch { header: BatchHeader { base_offset, leader_epoch, ..self.header }, body: self.body.clone() }
     }
@@ -179,11 +191,13 @@ impl RecordBatch {
     }
 
     /// The codec of the body; `None` if its number is unknown.
+    #[doc(hidden)]
     pub fn compression(&self) -> Option<Compression> {
         Compression::of(self.header.attributes)
     }
 
     /// The idempotent producer of the batch, if there is one. A producer without an epoch has no sequence numbers.
+    #[doc(hidden)]
     pub fn producer(&self) -> Option<ProducerStamp> {
         let header = &self.header;
         (header.producer_id >= 0 && header.producer_epoch >= 0).then_some(ProducerStamp {

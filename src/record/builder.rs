@@ -37,12 +37,14 @@ impl BatchBuilder {
     }
 
     /// Sets the timestamp of the following records.
+    #[doc(hidden)]
     pub fn at(&mut self, timestamp: Timestamp) {
         self.timestamp = timestamp;
     }
 
     /// Sets the idempotent producer of the batch.
     #[must_use]
+    #[doc(hidden)]
     pub fn producer(mut self, producer: ProducerStamp) -> BatchBuilder {
         self.producer = Some(producer);
         self
@@ -50,6 +52,7 @@ impl BatchBuilder {
 
     /// Compresses the records when the batch is sealed.
     #[must_use]
+    #[doc(hidden)]
     pub fn compression(mut self, compression: Compression) -> BatchBuilder {
         self.compression = compression;
         self
@@ -90,6 +93,7 @@ impl BatchBuilder {
     }
 
     /// A control batch with these records, for this place in the log.
+    #[doc(hidden)]
     pub fn control(base_offset: Offset, epoch: Epoch, timestamp: Timestamp, records: &[ControlRecord]) -> RecordBatch {
         let mut builder = BatchBuilder::new(timestamp);
         for record in records {

@@ -19,6 +19,7 @@ use crate::time::Timestamp;
 
 /// A control record of KRaft.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ControlRecord {
     /// The first record of every epoch. Written in schema version 0, which contains only ids.
     LeaderChange { leader: ReplicaId, voters: Vec<ReplicaId>, granting: Vec<ReplicaId> },
@@ -68,11 +69,13 @@ impl ControlRecord {
     }
 
     /// Parses a control record from its key and value. Errors give the position in one of the two.
+    #[doc(hidden)]
     pub fn parse(key: &[u8], value: &[u8]) -> Result<ControlRecord, DecodeError> {
         ControlRecord::read(Reader::new(key, 0), Reader::new(value, 0))
     }
 
     /// The number of the record's type. (Kafka: `ControlRecordType`.)
+    #[doc(hidden)]
     pub fn kind(&self) -> i16 {
         match self {
             ControlRecord::LeaderChange { .. } => LEADER_CHANGE,
@@ -85,12 +88,14 @@ impl ControlRecord {
     }
 
     /// The encoded key.
+    #[doc(hidden)]
     pub fn encode_key(&self) -> [u8; 4] {
         let [high, low] = self.kind().to_be_bytes();
         [0, 0, high, low]
     }
 
     /// The encoded value. For an unknown type, it contains only the version.
+    #[doc(hidden)]
     pub fn encode_value(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(VALUE_BYTES_USUAL);
         out.extend([0, 0]);

@@ -17,20 +17,24 @@ pub(crate) mod produced;
 pub(crate) mod record;
 pub(crate) mod writer;
 
-pub(crate) use batch::checksum_of;
-pub use batch::{BatchHeader, Batches, DecodeError, Fault, RecordBatch, seal_again};
+pub use batch::{BatchHeader, DecodeError, RecordBatch};
 pub use builder::BatchBuilder;
-pub use compress::{Compression, INFLATED_BYTES_MAX};
 pub use control::{ControlRecord, VoterRecord};
-pub use produced::ClientLimits;
-pub use record::{Defect, InvalidRecord, Record, Records, RejectedRecord};
-pub use writer::{BatchWriter, Shape};
+pub use record::{InvalidRecord, Record, Records};
+
+pub(crate) use batch::{Batches, Fault, checksum_of, seal_again};
+pub(crate) use compress::{Compression, INFLATED_BYTES_MAX};
+pub(crate) use produced::ClientLimits;
+pub(crate) use record::{Defect, RejectedRecord};
+pub(crate) use writer::{BatchWriter, Shape};
 
 /// The size of a batch header. (Kafka: `DefaultRecordBatch.RECORD_BATCH_OVERHEAD`.)
+#[doc(hidden)]
 pub const HEADER_BYTES: usize = 61;
 
 /// The idempotent producer of a batch, and the batch's place in the producer's sequence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
 pub struct ProducerStamp {
     /// The producer id, at least 0.
     pub id: i64,

@@ -43,6 +43,7 @@ impl RecordBatch {
     /// Checks a batch that a client wants to append. It must contain no control records and no transaction, its offset
     /// deltas must be 0 to n−1, its counts and lengths must match, and its timestamps and its decompressed size must be
     /// within the limits. Returns the batch for the log.
+    #[doc(hidden)]
     pub fn validate_from_client(&self, limits: &ClientLimits) -> Result<RecordBatch, InvalidRecord> {
         self.validate_client_header()?;
         let body = self.inflated(limits.inflated_bytes_max)?;

@@ -20,6 +20,7 @@ use crate::time::Timestamp;
 
 /// A record. Its key and value share the memory of the batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Record {
     /// The offset minus the batch's base offset.
     pub offset_delta: u32,
@@ -37,7 +38,7 @@ pub struct Record {
 
 impl Record {
     /// The names of the headers, in order. Like in Java, bytes that are not UTF-8 become U+FFFD.
-    pub fn header_keys(&self) -> Vec<String> {
+    pub(crate) fn header_keys(&self) -> Vec<String> {
         let mut reader = Reader::new(&self.headers, 0);
         let mut keys = Vec::new();
         for _ in 0..self.header_count {
@@ -53,6 +54,7 @@ impl Record {
 
 /// Why a client's batch may not enter the log, or why its records cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct InvalidRecord {
     /// The reason in words, with the index of the record if a single one is wrong.
     pub reason: String,
@@ -64,6 +66,7 @@ pub struct InvalidRecord {
 
 /// A record that may not enter the log.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct RejectedRecord {
     /// Its index in the batch, from 0.
     pub index: u32,
@@ -73,6 +76,7 @@ pub struct RejectedRecord {
 
 /// The kind of error in a batch. Clients get different error codes for them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Defect {
     /// The format is wrong, or the batch claims something that clients may not claim.
     Malformed,
@@ -114,7 +118,7 @@ impl RecordBatch {
 
     /// Calls `each` with the offset and the value of every record, in order. Nothing is allocated, so this is faster
     /// than [`RecordBatch::records`] for readers of whole logs. The errors are the same.
-    pub fn each_value(&self, mut each: impl FnMut(Offset, Option<&[u8]>)) -> Result<(), InvalidRecord> {
+    pub(crate) fn each_value(&self, mut each: impl FnMut(Offset, Option<&[u8]>)) -> Result<(), InvalidRecord> {
         let body = self.inflated(INFLATED_BYTES_MAX)?;
         let mut spans = Spans::new(&body);
         loop {
@@ -130,6 +134,7 @@ impl RecordBatch {
 
     /// The first record with a timestamp of `since` or later, and its timestamp. The body is only decompressed if the
     /// batch may contain one. (Kafka: `FileRecords.searchForTimestamp`.)
+    #[doc(hidden)]
     pub fn first_since(&self, since: Timestamp) -> Option<(Offset, Timestamp)> {
         if self.header.max_timestamp < since {
             return None;

@@ -169,6 +169,7 @@ pub struct Work {
 
 /// The expected result of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Expect {
     /// Changes of leadership after the first election: least and most.
     pub leader_changes: Option<(u64, u64)>,
@@ -181,7 +182,7 @@ pub struct Expect {
 
 impl Expect {
     /// Within how many seeds a planted bug must be caught.
-    pub fn seeds_to_catch(&self) -> u64 {
+    pub(crate) fn seeds_to_catch(&self) -> u64 {
         self.within_seeds.unwrap_or(WITHIN_SEEDS)
     }
 }

@@ -9,6 +9,7 @@ use crate::scenario::json::Position;
 /// Prints as one line that editors and terminals recognise as a place:
 /// `scenarios/x.json:7:15: settings.fetch_timeot: found an unknown key, expected "fetch_timeout"`.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ScenarioError {
     /// The file, as the caller named it.
     pub file: String,

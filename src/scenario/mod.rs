@@ -53,6 +53,10 @@ mod voter_rules;
 pub(crate) mod workload;
 pub(crate) mod write;
 
-pub use error::{ScenarioError, nearest};
-pub use fault::{Family, Fault};
+pub use drawn::Expect;
+pub use error::ScenarioError;
+pub use json::Position;
 pub use scenario::Scenario;
+
+pub(crate) use error::nearest;
+pub(crate) use fault::Fault;

@@ -223,6 +223,7 @@ impl Scenario {
     }
 
     /// Replaces all cores but ours.
+    #[doc(hidden)]
     pub fn change_cores(&mut self, change: impl Fn(&str) -> String) {
         self.core = self.core.as_deref().map(&change);
         self.upgrade_to = self.upgrade().map(&change);
@@ -270,7 +271,7 @@ impl Scenario {
     }
 
     /// The core that was set, or that plays instead of the one which the text gives to all nodes.
-    pub fn core(&self) -> Option<&str> {
+    pub(crate) fn core(&self) -> Option<&str> {
         let replaced = || self.replaced_cores.get(self.least.common_core()?).map(String::as_str);
         self.core.as_deref().or_else(replaced)
     }
@@ -281,7 +282,7 @@ impl Scenario {
     }
 
     /// The hash of its text: with commit and seed it names a result.
-    pub fn hash(&self) -> u64 {
+    pub(crate) fn hash(&self) -> u64 {
         self.hash
     }
 
@@ -311,11 +312,12 @@ impl Scenario {
     }
 
     /// The number of its observers: least and most.
-    pub fn observers(&self) -> (u32, u32) {
+    pub(crate) fn observers(&self) -> (u32, u32) {
         (self.least.observers, self.observers_most)
     }
 
     /// The bugs that it plants.
+    #[doc(hidden)]
     pub fn plants(&self) -> Plants {
         self.least.plants
     }
@@ -326,12 +328,12 @@ impl Scenario {
     }
 
     /// After how many seeds a sweep demands that everything was reached. A scenario with a seed of its own has one run.
-    pub fn covers_within(&self) -> u64 {
+    pub(crate) fn covers_within(&self) -> u64 {
         if self.seed().is_some() || self.kept.is_some() { 1 } else { self.least.covers_within }
     }
 
     /// After how many runs a sweep counts a planted bug as missed. A scenario with a seed of its own has one run.
-    pub fn catches_within(&self) -> u64 {
+    pub(crate) fn catches_within(&self) -> u64 {
         if self.seed().is_some() { 1 } else { self.least.expect.seeds_to_catch() }
     }
 }

@@ -5,8 +5,9 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 use kraftbed::internal::log::escape;
+use kraftbed::internal::record::Batches;
 use kraftbed::internal::text::word;
-use kraftbed::record::{Batches, RecordBatch};
+use kraftbed::record::RecordBatch;
 use libtest_mimic::Failed;
 use serde_json::Value;
 

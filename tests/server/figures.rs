@@ -7,8 +7,9 @@ use std::process::{Command, Output, Stdio};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
+use kraftbed::internal::record::Batches;
 use kraftbed::prng::Prng;
-use kraftbed::record::{Batches, RecordBatch};
+use kraftbed::record::RecordBatch;
 use serde_json::Value;
 
 use crate::commands::run;

@@ -4,7 +4,7 @@ use std::fs;
 use std::thread::sleep;
 use std::time::Duration;
 
-use kraftbed::record::Batches;
+use kraftbed::internal::record::Batches;
 
 use crate::directories::{copy_released, use_bootstrap_servers};
 use crate::quorum::Quorum;

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use kraftbed::record::Batches;
+use kraftbed::internal::record::Batches;
 
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::snapshots::{await_line, strays};

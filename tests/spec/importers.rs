@@ -63,6 +63,7 @@ fn is_legal(name: &str, hints: Hints) -> bool {
         Verdict::Linearizable => true,
         Verdict::NotLinearizable { .. } => false,
         Verdict::Undecided { why } => panic!("{name}: {why}"),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 
@@ -88,6 +89,7 @@ fn every_fixture_has_its_verdict() {
                 }
                 text.extend(orders.iter().map(|order| format!("    no order: {order}\n")));
             }
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
     let golden = folder().join(VERDICTS);
@@ -112,6 +114,7 @@ fn every_example_of_the_page_is_what_it_says() {
             Verdict::Linearizable => "linearizable",
             Verdict::NotLinearizable { .. } => "not-linearizable",
             Verdict::Undecided { .. } => "undecided",
+            other => unreachable!("the test does not know {other:?}"),
         };
         assert_eq!(said, format!("{} {} {verdict}", checked.format(), checked.model()), "{PAGE}:\n{text}");
         assert!(checked.answers > 0, "{PAGE}: nothing can be said of\n{text}");
@@ -300,6 +303,7 @@ fn recorded_histories_have_their_known_verdicts() {
                 assert!(!core.is_empty(), "{file} has no core: {message}");
             }
             Verdict::Undecided { why } => panic!("{file}: {why}"),
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
 }

@@ -107,6 +107,7 @@ fn judged(history: &[Operation], model: Model) -> Option<(bool, bool)> {
             Some((false, expected))
         }
         Verdict::Undecided { why } => panic!("{why}:\n{text}"),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 

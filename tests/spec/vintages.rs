@@ -18,6 +18,7 @@ fn is_legal(text: impl AsRef<[u8]>) -> bool {
         Verdict::Linearizable => true,
         Verdict::NotLinearizable { .. } => false,
         Verdict::Undecided { why } => panic!("{why}"),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 

@@ -61,6 +61,7 @@ impl Budget<'static> {
 
 /// Why there is no verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Exhausted {
     /// [`Budget::steps_max`].
     Steps,
@@ -74,6 +75,7 @@ pub enum Exhausted {
 
 impl Exhausted {
     /// The name in results.
+    #[doc(hidden)]
     pub fn name(self) -> &'static str {
         match self {
             Exhausted::Steps => "steps",

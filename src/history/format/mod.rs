@@ -73,6 +73,7 @@ use crate::history::{Model, Operation, Outcome};
 
 /// How a file is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum Format {
     /// Jepsen's and Knossos' maps.
     Edn,
@@ -92,6 +93,7 @@ pub enum Format {
 
 /// The meaning of a failed compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum FailedCas {
     /// It did not happen, for whatever reason. (Knossos.)
     DidNotHappen,
@@ -101,6 +103,7 @@ pub enum FailedCas {
 
 /// The meaning of a read that returned nil.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum NilRead {
     /// Nothing: Knossos' registers allow it in any state.
     Silent,
@@ -110,6 +113,7 @@ pub enum NilRead {
 
 /// The meaning of a file's words.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Dialect {
     /// A compare-and-set that failed.
     pub failed_cas: FailedCas,
@@ -193,7 +197,7 @@ impl Format {
     }
 
     /// The usual dialect of this format.
-    pub fn dialect(self) -> Dialect {
+    pub(crate) fn dialect(self) -> Dialect {
         let (failed_cas, nil_read) = match self {
             Format::Edn | Format::Json | Format::JepsenLog => (FailedCas::DidNotHappen, NilRead::Silent),
             Format::PorcupineKv | Format::Lines => (FailedCas::DidNotHappen, NilRead::Observes),

@@ -8,6 +8,7 @@ use crate::time::Instant;
 
 /// A file that is no history, or not one that can be judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ParseError {
     /// From 1.
     pub line: usize,
@@ -18,6 +19,7 @@ pub struct ParseError {
 
 /// The kinds of errors.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum ParseErrorKind {
     /// Other text than the expected one.
     Expected {
@@ -133,7 +135,7 @@ pub struct Bad {
 
 impl ParseError {
     /// The exhausted resource, if that is the only reason why the file was not read to its end.
-    pub fn exhausted(&self) -> Option<Exhausted> {
+    pub(crate) fn exhausted(&self) -> Option<Exhausted> {
         match self.wrong {
             ParseErrorKind::Exhausted(what) => Some(what),
             _ => None,

@@ -16,6 +16,7 @@ use crate::time::Instant;
 
 /// The source of the order of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Order {
     Lines,
     Times,

@@ -23,6 +23,7 @@ use crate::history::name::Name;
 
 /// A kind of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum Model {
     /// Read and write.
     Register,

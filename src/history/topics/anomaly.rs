@@ -2,6 +2,7 @@
 
 /// One broken promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Anomaly {
     pub kind: AnomalyKind,
     /// The number of the partition that shows it; `None` for the offsets of a group.
@@ -16,6 +17,7 @@ pub struct Anomaly {
 
 /// Causes stand before their consequences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
 pub enum AnomalyKind {
     UnsentRecord,
     TwoRecordsAtOneOffset,
@@ -35,12 +37,12 @@ pub enum AnomalyKind {
 
 impl AnomalyKind {
     /// The stable word of the kind, for programs.
-    pub const fn word(self) -> &'static str {
+    pub(crate) const fn word(self) -> &'static str {
         self.words().0
     }
 
     /// Its name at the start of a sentence.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         self.words().1
     }
 

@@ -15,6 +15,7 @@ use crate::time::Timestamp;
 
 /// A disk operation on snapshots. It is numbered and completed like a [`DiskOp`](crate::log::DiskOp).
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum SnapshotOp {
     /// Write and sync the next chunk of a temporary file.
     Write { file: FileName, at: u64, bytes: Bytes },
@@ -34,7 +35,7 @@ pub enum SnapshotOp {
 
 impl Layout {
     /// As [`Layout::plan`].
-    pub(crate) fn plan_snapshot(&mut self, seq: DiskSeq, op: SnapshotOp, plants: Plants, out: &mut Vec<FileOp>) {
+    pub fn plan_snapshot(&mut self, seq: DiskSeq, op: SnapshotOp, plants: Plants, out: &mut Vec<FileOp>) {
         self.begin_plan(seq);
         match op {
             SnapshotOp::Write { file, at, bytes } => {
@@ -66,7 +67,7 @@ impl Layout {
     }
 
     /// The result of the next step of cleaning; `None` if it would remove nothing. The snapshot `needed` stays.
-    pub(crate) fn cleaning(&self, settings: &SnapshotSettings, needed: SnapshotId, now: Timestamp) -> Option<Cleaning> {
+    pub fn cleaning(&self, settings: &SnapshotSettings, needed: SnapshotId, now: Timestamp) -> Option<Cleaning> {
         let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
         let up_to = |start| Some(Cleaning { start, oldest: *self.snapshots.keys().find(|id| id.end >= start)? });
         let cleaning = settings.cleaning(&segments, &self.snapshots, needed, now)?;

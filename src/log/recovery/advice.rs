@@ -4,6 +4,7 @@ use crate::log::{FileName, RecoveryError};
 
 /// One way to go on. The text of a refusal says the same in words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Advice {
     /// Delete this file. No record is lost.
     Delete(FileName),

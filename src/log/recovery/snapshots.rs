@@ -31,6 +31,7 @@ use crate::time::Timestamp;
 
 /// The snapshots of a node after recovery.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct FoundSnapshots {
     pub settings: SnapshotSettings,
     /// The newest snapshot, which the log continues.
@@ -55,6 +56,7 @@ pub struct FoundSnapshots {
 
 /// A whole segment or snapshot that recovery removes, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Discarded {
     pub file: FileName,
     pub reason: String,

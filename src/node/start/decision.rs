@@ -51,7 +51,7 @@ pub fn decide(
     // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.
     if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.plants.contains(Plant::RecoveringIsForgotten)) {
         repairs.operations.extend(layout.record_loss(epoch));
-    } else if !recovered.snapshots.has_recovery_point {
+    } else if !recovered.has_recovery_point() {
         repairs.operations.extend(layout.begin_recovery_point());
     }
     repairs.operations.extend(identity::store(&mut recovered, machine));

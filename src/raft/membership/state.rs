@@ -6,6 +6,7 @@ use crate::time::Instant;
 
 /// How a node takes part in changes of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct VoterSettings {
     /// False for a broker, which never votes.
     pub can_vote: bool,

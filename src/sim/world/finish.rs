@@ -16,6 +16,7 @@ use crate::trace::states::NodeStates;
 
 /// A run that is over.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct Finished {
     /// The result.
     pub outcome: Outcome,
@@ -24,6 +25,7 @@ pub struct Finished {
     /// Every node's files as a process would find them: path below `log.dirs`, and bytes.
     pub disks: Vec<Vec<(String, Vec<u8>)>>,
     /// The value of every draw, if the run was recorded.
+    #[doc(hidden)]
     pub decisions: Decisions,
     /// The log lines of other cores than kraftbed's, if the run was recorded, and then their standard error.
     pub core_log: String,

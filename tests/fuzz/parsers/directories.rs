@@ -4,8 +4,9 @@ use std::sync::LazyLock;
 
 use bytes::Bytes;
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::internal::log::{CLUSTER_METADATA_ID, Dump, DumpFile, DumpOptions, Layout};
+use kraftbed::internal::log::{Dump, DumpFile, DumpOptions};
 use kraftbed::internal::record::Compression;
+use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{FileName, MetaProperties, QuorumState};
 use kraftbed::record::RecordBatch;
 

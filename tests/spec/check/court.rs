@@ -26,14 +26,15 @@
 use std::error::Error;
 
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
+use kraftbed::check::{BatchMark, MarkLog};
 use kraftbed::check::{End, Observation, ObservedEvent, Violation};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::internal::check::{BatchMark, Damage, DiskView, Drill, Handover, Judge, MarkLog, Options, WorkDone};
-use kraftbed::internal::raft::{
-    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, SaidHighWatermark, VoteRequest,
-};
+use kraftbed::internal::check::{DiskView, Drill, Handover, Judge, Options, WorkDone};
 use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{MetaProperties, QuorumState, Recovered};
+use kraftbed::raft::{
+    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, SaidHighWatermark, VoteRequest,
+};
 use kraftbed::raft::{ErrorCode, Note, Request, Response, RoleKind, View, Voter, VoterSet};
 use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
 use kraftbed::time::{Instant, Timestamp};
@@ -140,8 +141,9 @@ impl Runner for Court {
             "hand" => {
                 let epoch = Epoch(args.next_pos().ok_or("which epoch?")?.parse()?);
                 let moment = std::time::Duration::from_millis(50);
-                let handover =
-                    Handover { epoch, stops: None, prompt: moment, alone_for: moment, elected_within: moment };
+                let mut handover = Handover::default();
+                (handover.epoch, handover.prompt, handover.alone_for, handover.elected_within) =
+                    (epoch, moment, moment, moment);
                 self.see(first, ObservedEvent::HandedOver(&handover))
             }
             other => return Err(format!("unknown command {other}").into()),
@@ -168,7 +170,8 @@ impl Court {
         let mut efforts = vec![WorkDone::default(); self.nodes.len()];
         efforts[node].connects_in_busiest_second = args.take_key("connects").ok_or("how many?")?.parse()?;
         efforts[node].connects_max = args.take_key("most").ok_or("of how many?")?.parse()?;
-        let end = End { at: self.at, efforts: &efforts, ..End::default() };
+        let mut end = End::default();
+        (end.at, end.efforts) = (self.at, &efforts);
         Ok(self.judge.finish(&end).map_or(Ok(()), Err))
     }
 
@@ -177,7 +180,8 @@ impl Court {
         let Court { judge, nodes, at, .. } = self;
         let disks: Vec<DiskView<'_>> = nodes.iter().map(Actor::disk).collect();
         let incarnation = nodes[node].incarnation;
-        let observation = Observation { at: *at, node, incarnation, disks: &disks, what };
+        let mut observation = Observation::of_no_node(*at, what);
+        (observation.node, observation.incarnation, observation.disks) = (node, incarnation, &disks);
         judge.observe(&observation).map_or(Ok(()), Err)
     }
 }
@@ -223,32 +227,18 @@ impl Actor {
     }
 
     fn disk(&self) -> DiskView<'_> {
-        DiskView {
-            log: &self.log,
-            durable: self.durable,
-            quorum: self.quorum.as_ref(),
-            lapse: None,
-            damage: Damage::None,
-        }
+        DiskView::undamaged(&self.log, self.durable, self.quorum.as_ref())
     }
 
     fn view<'a>(&self, node: usize, voters: &'a VoterSet) -> View<'a> {
-        View {
-            key: ReplicaKey::of(ReplicaId(node as u32)),
-            role: self.role.unwrap_or(RoleKind::Unattached),
-            epoch: self.epoch,
-            leader: self.leader,
-            vote: self.vote,
-            high_watermark: self.high_watermark,
-            log_start: Offset::ZERO,
-            flushed: self.flushed,
-            log_end: self.log.last().map_or(Offset::ZERO, |mark| mark.end),
-            last_epoch: self.log.last().map_or(Epoch::ZERO, |mark| mark.epoch),
-            voters,
-            is_recovering: false,
-            is_unsure: false,
-            epoch_start: None,
+        let mut view = View::of_empty_log(ReplicaKey::of(ReplicaId(node as u32)), voters);
+        view.role = self.role.unwrap_or(RoleKind::Unattached);
+        (view.epoch, view.leader, view.vote) = (self.epoch, self.leader, self.vote);
+        (view.high_watermark, view.flushed) = (self.high_watermark, self.flushed);
+        if let Some(last) = self.log.last() {
+            (view.log_end, view.last_epoch) = (last.end, last.epoch);
         }
+        view
     }
 
     fn recovered(&self, node: usize) -> Recovered {

@@ -202,8 +202,7 @@ impl World {
                     ObservedEvent::Returned { index: number, operation: observed }
                 }
             };
-            let (at, node) = (self.now, Observation::NO_NODE);
-            let seen = self.keys.observe(&Observation { at, node, incarnation: 0, disks: &[], what });
+            let seen = self.keys.observe(&Observation::of_no_node(self.now, what));
             assert_eq!(seen, None, "keys are judged in the end");
         }
         for output in out {

@@ -131,6 +131,7 @@ fn change(prng: &mut Prng, operation: &mut Operation, values: &[u64]) -> Option<
             *value = if prng.chance(1, 8) || values.is_empty() { None } else { Some(*prng.pick(values)) };
         }
         Completion::Written { .. } | Completion::Done | Completion::Unreadable { .. } => return None,
+        other => unreachable!("the test does not know {other:?}"),
     }
     Some(())
 }
@@ -163,5 +164,6 @@ fn answer(prng: &mut Prng, ask: &Invocation, history: &[Operation]) -> Option<Co
         }
         Invocation::Key(_) => Completion::Written { offset: Some(end) },
         Invocation::Authored { .. } => Completion::Done,
+        other => unreachable!("the test does not know {other:?}"),
     })
 }

@@ -8,9 +8,9 @@ use kraftbed::internal::node::read_answer;
 use kraftbed::internal::protocol::{
     Api, OFFERS, RequestStart, Shape, decode_request, encode_fetch_response, encode_response,
 };
-use kraftbed::internal::raft::SaidHighWatermark;
 use kraftbed::internal::{node, protocol};
 use kraftbed::raft::Request;
+use kraftbed::raft::SaidHighWatermark;
 
 use super::requests;
 use crate::parsers::frames::{NAMES, captured};

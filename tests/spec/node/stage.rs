@@ -16,11 +16,11 @@ use std::time::Duration;
 use bytes::Bytes;
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey, uuid_to_text};
-use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::internal::node::{Config, Input, MachineKind, Node, Output};
 use kraftbed::internal::node::{Decision, KafkaWrites, Machine, StartSettings, VoterSource, decide};
 use kraftbed::internal::protocol::ConnectionId;
 use kraftbed::log::SnapshotSettings;
+use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{DiskSeq, FileName, FileOp, FileRange, MetaProperties};
 use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
@@ -178,6 +178,7 @@ impl Stage {
             }
             FileOp::Remove { file } => drop(self.files.remove(&file)),
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) => {}
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
 

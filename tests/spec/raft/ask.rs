@@ -5,11 +5,9 @@ use std::time::Duration;
 
 use goldenscript::ArgumentConsumer;
 use kraftbed::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
-use kraftbed::internal::raft::{
-    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, SaidHighWatermark, VoteRequest,
-};
 use kraftbed::internal::record::ProducerStamp;
 use kraftbed::raft::{Acks, Input, LinkId, ReadLimits, Request};
+use kraftbed::raft::{BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, SaidHighWatermark, VoteRequest};
 use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;
 

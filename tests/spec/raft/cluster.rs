@@ -188,7 +188,8 @@ impl Cluster {
             }
         }
         for id in 1..=voters + observers {
-            let mut config = Config { id: ReplicaId(id), listeners: vec![listener(id)], ..config.clone() };
+            let mut config = config.clone();
+            (config.id, config.listeners) = (ReplicaId(id), vec![listener(id)]);
             if let Some(servers) = bootstrap.filter(|_| id > voters) {
                 config.voters = VoterSet::default();
                 config.bootstrap = (1..=servers).map(|server| listener(server).endpoint).collect();

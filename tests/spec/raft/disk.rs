@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use kraftbed::internal::log::EpochIndex;
-use kraftbed::internal::log::OwnProperties;
+use kraftbed::log::OwnProperties;
 use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{DiskOp, DiskSeq, EpochStart, MetaProperties, QuorumState, Recovered};
 use kraftbed::record::{ControlRecord, RecordBatch};
@@ -61,6 +61,7 @@ impl Image {
             DiskOp::QuorumState(state) => self.quorum = Some(state.clone()),
             DiskOp::Recovering(marker) => self.recovering = *marker,
             DiskOp::RecoveryPoint(point) => self.set_recovery_point(*point, committed),
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
 

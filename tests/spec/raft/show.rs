@@ -1,9 +1,9 @@
 //! How scripts show what replicas say: one line each; what follows `@` is an epoch, `#` numbers calls and operations.
 
 use kraftbed::ids::{Epoch, Offset, ReplicaKey};
-use kraftbed::internal::raft::{FetchResponse, Fetched, Progress, ResponseBody, SaidHighWatermark};
 use kraftbed::log::{DiskOp, Stored};
 use kraftbed::raft::{ErrorCode, Note, Proposed, Request, Response, TicketResponse, View};
+use kraftbed::raft::{FetchResponse, Fetched, Progress, ResponseBody, SaidHighWatermark};
 use kraftbed::record::{ControlRecord, RecordBatch};
 
 pub fn view(view: &View<'_>) -> String {
@@ -50,10 +50,12 @@ pub fn request(request: &Request) -> (&'static str, String) {
             let known = match fetch.high_watermark {
                 SaidHighWatermark::Unsaid => "unsaid".to_string(),
                 SaidHighWatermark::Known(known) => or_dash(known),
+                other => unreachable!("the test does not know {other:?}"),
             };
             let position = format!("{}@{}", or_dash(fetch.offset), or_dash(fetch.last_epoch));
             ("Fetch", format!("@{} from {position} hw={known}", fetch.epoch))
         }
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 
@@ -65,6 +67,7 @@ pub fn response(response: &Response) -> (&'static str, String) {
         ResponseBody::BeginQuorumEpoch => ("BeginQuorumEpoch", "noted".to_string()),
         ResponseBody::EndQuorumEpoch => ("EndQuorumEpoch", "noted".to_string()),
         ResponseBody::Fetch(fetch) => ("Fetch", fetched(fetch)),
+        other => unreachable!("the test does not know {other:?}"),
     };
     let what = if response.error == ErrorCode::None { what } else { format!("error {:?}", response.error) };
     (kind, format!("{what} @{}{leader}", response.epoch))
@@ -76,6 +79,7 @@ fn fetched(response: &FetchResponse) -> String {
         Fetched::Records(records) => batches(records),
         Fetched::Diverging { epoch, end } => format!("diverging {end}@{epoch}"),
         Fetched::Snapshot(id) => format!("snapshot {}@{}", id.end, id.epoch),
+        other => unreachable!("the test does not know {other:?}"),
     };
     format!("{found} hw={}", or_dash(response.high_watermark))
 }
@@ -96,6 +100,7 @@ pub fn answer(answer: &TicketResponse) -> String {
         }
         TicketResponse::Confirmed { offset, epoch } => format!("confirmed {offset} @{epoch}"),
         TicketResponse::Refused(refusal) => format!("refused {refusal:?}"),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 
@@ -115,6 +120,7 @@ pub fn disk(op: &DiskOp) -> String {
         DiskOp::Recovering(Some(epoch)) => format!("recovering @{epoch}"),
         DiskOp::RecoveryPoint(point) => format!("recovery point {point}"),
         DiskOp::Close => "close".to_string(),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 
@@ -122,6 +128,7 @@ pub fn stored(what: &Stored) -> String {
     match what {
         Stored::Log { from, .. } => format!("log from {from}"),
         Stored::Snapshot { id, position, .. } => format!("snapshot {}@{} from {position}", id.end, id.epoch),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 
@@ -154,6 +161,7 @@ pub fn note(note: &Note) -> String {
         Note::AcknowledgementTakenBack { voter, from, to } => {
             format!("acknowledgement_taken_back by {voter}, from {from} to {to}")
         }
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
 

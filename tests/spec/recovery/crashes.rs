@@ -2,8 +2,9 @@
 //! with any subset of what was not synced surviving, and recovery itself killed the same way.
 
 use kraftbed::ids::{Epoch, Offset, ReplicaId};
-use kraftbed::internal::log::{CLUSTER_METADATA_ID, EpochIndex, FileQueue, Layout};
+use kraftbed::internal::log::{EpochIndex, FileQueue};
 use kraftbed::log::SnapshotSettings;
+use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{
     Demand, DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, Recovered, Recovery,
     RecoveryOptions,
@@ -220,6 +221,7 @@ impl Case {
                     Demand::Read(range) => recovery.supply(self.disk.read(range)),
                     Demand::File(op) => self.disk.apply(&op),
                     Demand::Finished => break true,
+                    other => unreachable!("the test does not know {other:?}"),
                 }
                 if self.prng.chance(1, 60) {
                     break false;

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use kraftbed::internal::log::{CLUSTER_METADATA_ID, Directory, Layout};
 use kraftbed::log::SnapshotSettings;
+use kraftbed::log::{CLUSTER_METADATA_ID, Directory, Layout};
 use kraftbed::log::{Demand, FileName, FileOp, FileRange, Recovered, Recovery, RecoveryError, RecoveryOptions};
 use kraftbed::prng::Prng;
 
@@ -126,6 +126,7 @@ impl Disk {
                     self.unsynced_names.push(Entry::Remove(*file));
                 }
             }
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
 
@@ -247,6 +248,7 @@ pub fn recover(
                 disk.apply(&op);
             }
             Demand::Finished => return Ok(finish(recovery, disk)),
+            other => unreachable!("the test does not know {other:?}"),
         }
     }
 }
@@ -254,7 +256,7 @@ pub fn recover(
 /// Gives the directory its first recovery point, as the start of a node does.
 pub fn finish(recovery: Recovery, disk: &mut Disk) -> (Recovered, Layout) {
     let (recovered, mut layout) = recovery.finish();
-    if recovered.recovering.is_none() && !recovered.snapshots.has_recovery_point {
+    if recovered.recovering.is_none() && !recovered.has_recovery_point() {
         layout.begin_recovery_point().iter().for_each(|op| disk.apply(op));
     }
     (recovered, layout)

@@ -2,7 +2,8 @@
 
 use bytes::Bytes;
 use kraftbed::ids::Offset;
-use kraftbed::internal::log::{Directory, FileQueue, QueuedOp};
+use kraftbed::internal::log::{FileQueue, QueuedOp};
+use kraftbed::log::Directory;
 use kraftbed::log::{DiskSeq, FileName, FileOp};
 
 const LOG: FileName = FileName::Segment(Offset::ZERO);

@@ -15,8 +15,8 @@ use std::error::Error;
 
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::Snapshot;
+use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{
     DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, RecoveryOptions, SnapshotId, Stored,
 };
@@ -295,5 +295,6 @@ fn shown(op: &FileOp) -> String {
         FileOp::SyncDirectory(directory) => format!("sync directory {directory:?}"),
         FileOp::Rename { from, to } => format!("rename {from} to {to}"),
         FileOp::Remove { file } => format!("remove {file}"),
+        other => unreachable!("the test does not know {other:?}"),
     }
 }
