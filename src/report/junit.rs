@@ -64,10 +64,10 @@ impl Case {
                 expect.violates.as_ref().map(|property| Problem::of_escape(property, 1, within))
             }
             Verdict::Violated(_) if outcome.as_expected(expect) == Some(true) => None,
-            Verdict::Undecided(why) => Some(Problem::new(None, why, replay, "")),
+            Verdict::Undecided(why) => Some(Problem::new(None, None, why, (replay, ""))),
             Verdict::Violated(violation) => {
                 let details = outcome.details();
-                Some(Problem::with_details(Some(violation.property), details, &violation.message, (replay, causes)))
+                Some(Problem::new(Some(violation.property), details, &violation.message, (replay, causes)))
             }
         };
         let wall_ms = u64::try_from(wall.as_millis()).unwrap_or(u64::MAX);
@@ -92,13 +92,8 @@ impl Case {
 }
 
 impl Problem {
-    /// A problem with what it takes to look into it.
-    pub fn new(property: Option<&str>, message: &str, replay: &str, causes: &str) -> Problem {
-        Problem::with_details(property, None, message, (replay, causes))
-    }
-
-    /// The same, with the broken rule if the details name a kind of violation.
-    fn with_details(
+    /// A problem with what it takes to look into it. It has the broken rule if the details name a kind of violation.
+    pub fn new(
         property: Option<&str>,
         details: Option<&Details>,
         message: &str,
@@ -167,7 +162,7 @@ fn suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Sui
             let known = way.and_then(|way| index.failures.get(way.trouble.signature.as_deref()?));
             let causes = known.map_or("", |failure| &failure.causes);
             let (property, details) = (trouble.property.as_deref(), trouble.details.as_ref());
-            Problem::with_details(property, details, &trouble.message, (&trouble.replay, causes))
+            Problem::new(property, details, &trouble.message, (&trouble.replay, causes))
         });
         let (problem, excuse) = if comparison.is_some_and(|comparison| comparison.is_old(run)) {
             (None, problem.map(|problem| (OLD, format!("{}: {}", problem.kind, problem.message))))
@@ -299,13 +294,13 @@ mod tests {
 
     fn suite(message: &str) -> Suite {
         let causes = "time  n2\n1s    → n3  Fetch@4\n";
-        let failed = Problem::new(Some("leaders_are_elected"), message, "kraftbed run light --seed 2", causes);
+        let failed = Problem::new(Some("leaders_are_elected"), None, message, ("kraftbed run light --seed 2", causes));
         let case =
             |seed, wall_ms, problem| Case { seed, wall_ms, properties: vec![("digest", "0x01".into())], problem };
         let cases = vec![
             case(1, 1007, None),
             case(2, 12, Some(failed)),
-            case(3, 0, Some(Problem::new(None, "over", "kraftbed run light --seed 3", ""))),
+            case(3, 0, Some(Problem::new(None, None, "over", ("kraftbed run light --seed 3", "")))),
         ];
         Suite { name: "light".into(), properties: vec![("scenario", "a \"b\".json".into())], cases }
     }

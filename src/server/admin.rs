@@ -54,21 +54,11 @@ impl fmt::Display for Undescribed {
 
 impl std::error::Error for Undescribed {}
 
-/// The cluster's id and the state of its quorum, from the first bootstrap node that answers.
+/// The cluster's id, the state of its quorum, and the endpoint that has described it.
 ///
 /// A quorum that answers without a leader gets all the time that `patience` allows; the reason for the wait is printed once.
 /// If no node answers, the wait ends after a few seconds.
-pub fn describe(
-    servers: &[Endpoint],
-    bootstrap: Bootstrap,
-    patience: Patience,
-    on_wait: impl FnMut(&Undescribed),
-) -> Result<(String, QuorumInfo), Undescribed> {
-    describe_with_leader(servers, bootstrap, patience, on_wait).map(|(cluster_id, quorum, _)| (cluster_id, quorum))
-}
-
-/// The same, and the endpoint that has described the quorum.
-pub(crate) fn describe_with_leader(
+pub(crate) fn describe(
     servers: &[Endpoint],
     bootstrap: Bootstrap,
     patience: Patience,

@@ -10,7 +10,7 @@ const PARTS: [(&str, &str); 4] = [
     ("Monitor", "src/sim/monitor/"),
 ];
 
-/// The most files with methods of `World`. It only has the loop, the results, and the released methods.
+/// The most files with methods of `World`. It only has the loop and the results.
 const WORLD_FILES_MAX: usize = 12;
 
 /// The methods of a part stand in its folder, and no code names a part above its own.

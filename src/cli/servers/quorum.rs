@@ -147,7 +147,7 @@ impl Describe {
         }
         let (admin, _) = self.servers.admin(before)?;
         let on_wait = waiting(&admin, "a leader that answers");
-        let described = admin::describe_with_leader(&admin.servers, admin.bootstrap, admin.patience, on_wait);
+        let described = admin::describe(&admin.servers, admin.bootstrap, admin.patience, on_wait);
         let (cluster_id, quorum, leader) = described.map_err(|error| error.to_string())?;
         let start = admin::log_start(&leader).unwrap_or_default();
         let text = match self.status {

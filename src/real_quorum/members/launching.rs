@@ -82,7 +82,7 @@ impl Members {
         self.launch_together(&Vec::from_iter(self.ids()))
     }
 
-    /// As [`Members::launch`]. An interrupt ends the wait.
+    /// Starts these nodes, and waits until each holds its ports or has ended. An interrupt ends the wait.
     pub(crate) fn launch_together(&mut self, nodes: &[u16]) -> Result<(), SystemError> {
         self.check_ports(nodes.iter().copied())?;
         let reports = nodes.iter().map(|&node| self.spawn(node)).collect::<Result<Vec<_>, _>>()?;

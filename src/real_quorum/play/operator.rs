@@ -105,7 +105,7 @@ impl Worker {
         let leader = self.journal.lock().leaders.last().ok_or("no node has led")?;
         let servers = vec![self.nodes[leader.index()].0.clone()];
         let admin = Admin { servers, bootstrap: Bootstrap::Servers, patience: ONE_REQUEST };
-        let (_, quorum) =
+        let (_, quorum, _) =
             describe(&admin.servers, admin.bootstrap, ONE_REQUEST, |_| {}).map_err(|it| it.to_string())?;
         let listed = |node: HostId| key_in(&quorum, ReplicaId(node.0));
         let request = match goal {

@@ -14,7 +14,7 @@ use crate::log::checkpoint::read_meta;
 use crate::log::{FileName, FileRange};
 use crate::node::settings::properties::Properties;
 use crate::protocol::errors;
-use crate::server::admin::{Connection, PAUSE, QUIET, RetryReason, Undescribed, describe_with_leader, failure};
+use crate::server::admin::{Connection, PAUSE, QUIET, RetryReason, Undescribed, describe, failure};
 use crate::server::client_config::Patience;
 use crate::server::config_file;
 use crate::server::data::files::read_range;
@@ -37,7 +37,7 @@ impl Admin {
                 on_wait(why);
             }
         };
-        let (_, before, mut leader) = describe_with_leader(&self.servers, self.bootstrap, self.patience, &mut tell)?;
+        let (_, before, mut leader) = describe(&self.servers, self.bootstrap, self.patience, &mut tell)?;
         // Whether this command may have made the change.
         let mut is_open = false;
         loop {
@@ -47,7 +47,7 @@ impl Admin {
                 Ok(response) => {
                     let is_repeated = [errors::DUPLICATE_VOTER, errors::VOTER_NOT_FOUND].contains(&response.error);
                     if is_repeated && is_open && !shows(&before, request) {
-                        let (_, after, _) = describe_with_leader(&self.servers, self.bootstrap, left(), &mut tell)?;
+                        let (_, after, _) = describe(&self.servers, self.bootstrap, left(), &mut tell)?;
                         if shows(&after, request) {
                             return Ok(());
                         }
@@ -65,7 +65,7 @@ impl Admin {
                 tell(&failed);
             }
             std::thread::sleep(PAUSE);
-            match describe_with_leader(&self.servers, self.bootstrap, left(), &mut tell) {
+            match describe(&self.servers, self.bootstrap, left(), &mut tell) {
                 Ok((.., found)) => leader = found,
                 Err(undescribed) => failed = undescribed,
             }
@@ -77,13 +77,13 @@ impl Admin {
 
     /// The key with which this node is a voter; without a directory in a static quorum.
     pub fn voter(&self, id: ReplicaId, on_wait: impl FnMut(&Undescribed)) -> Result<ReplicaKey, Undescribed> {
-        let (_, quorum, leader) = describe_with_leader(&self.servers, self.bootstrap, self.patience, on_wait)?;
+        let (_, quorum, leader) = describe(&self.servers, self.bootstrap, self.patience, on_wait)?;
         key_in(&quorum, id).ok_or_else(|| failure(&leader, &format!("node {id} is no voter"), RetryReason::None))
     }
 
     /// The line of `features describe` for a feature of the leader.
     pub fn feature(&self, name: &str, on_wait: impl FnMut(&Undescribed)) -> Result<String, Undescribed> {
-        let (.., leader) = describe_with_leader(&self.servers, self.bootstrap, self.patience, on_wait)?;
+        let (.., leader) = describe(&self.servers, self.bootstrap, self.patience, on_wait)?;
         let mut connection = Connection::open(&leader, self.patience.answer)?;
         let frame = connection.ask(&quorum_info::ask_features())?;
         let line = connection.judge(quorum_info::read_feature(name, &frame))?;

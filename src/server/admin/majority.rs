@@ -14,7 +14,7 @@ use crate::client::quorum_info::{QuorumInfo, ReplicaInfo};
 use crate::client::voter_changes::ChangeRequest;
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::server::admin::changes::{Admin, key_in, key_of};
-use crate::server::admin::{PAUSE, Undescribed, describe_with_leader, objections};
+use crate::server::admin::{PAUSE, Undescribed, describe, objections};
 
 /// Why a change is not sent.
 #[derive(Debug)]
@@ -36,11 +36,11 @@ impl Admin {
         within: Duration,
         mut on_wait: impl FnMut(&Undescribed),
     ) -> Result<(), UnsafeChange> {
-        let mut describe = || {
-            let described = describe_with_leader(&self.servers, self.bootstrap, self.patience, &mut on_wait);
+        let mut ask_quorum = || {
+            let described = describe(&self.servers, self.bootstrap, self.patience, &mut on_wait);
             described.map(|(_, quorum, _)| quorum).map_err(UnsafeChange::Undescribed)
         };
-        let mut quorum = describe()?;
+        let mut quorum = ask_quorum()?;
         let mut fetches = Fetches::default();
         let end = Instant::now() + within;
         loop {
@@ -64,7 +64,7 @@ impl Admin {
                 return Err(UnsafeChange::NoMajority { voters: voters.len(), absent });
             }
             std::thread::sleep(PAUSE);
-            quorum = describe()?;
+            quorum = ask_quorum()?;
         }
     }
 }

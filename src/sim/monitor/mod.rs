@@ -1,7 +1,7 @@
 //! The monitor: it reads the files and frames of a cluster for the judge, records the trace, and counts marks.
 //!
 //! The cluster tells the [`Monitor`] what happens, and lends it a [`ClusterView`]. The monitor changes nothing that a node sees.
-//! Only this folder can use its fields.
+//! Only this folder can use its fields. The cluster reaches a part, such as the judge or the digest, through its accessor.
 //!
 //! | file | job |
 //! |---|---|
