@@ -281,9 +281,7 @@ impl Cluster<'_> {
             Effect::MoveWallClock { host, by_ms, .. } => self.hosts[host].clock.jump(by_ms),
             Effect::Impair { impairment, ref hosts } => self.impair(hooks, source, impairment, hosts),
             Effect::ImpairNode { impairment, number, host } => self.impair_node(source, impairment, number, host),
-            Effect::ImpairLinks { impairment, number, ref links, .. } => {
-                self.network.impair_links(impairment, number, links)
-            }
+            Effect::ImpairLinks { impairment, number, ref links, .. } => self.network.impair(impairment, number, links),
         }
         None
     }

@@ -184,7 +184,7 @@ impl Network {
         hits
     }
 
-    pub(super) fn impair_links(&mut self, impairment: Impairment, number: u32, links: &[Link]) {
+    pub(super) fn impair(&mut self, impairment: Impairment, number: u32, links: &[Link]) {
         for &on in links {
             // The list may name a link twice.
             self.impaired.take(|held| held.impairment.kind == impairment.kind && held.on == on);
