@@ -84,6 +84,7 @@ fn left_out(history: &ObjectHistory, shown: usize) -> Option<(String, Option<usi
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::history::explain::told;
     use crate::history::format::Hints;
     use crate::history::format::import::import;
 
@@ -113,7 +114,10 @@ mod tests {
         };
         let listing = Listing::of(&imported.subject);
         let operations = (0..listing.len()).map(|index| listing.operation(index)).collect();
-        let conflict = core.into_iter().map(|index| (index, String::new())).collect();
+        let told = told::of_log(&Vec::from_iter(core.iter().filter_map(|&index| imported.subject.log.get(index))));
+        let why = |place: usize, index: usize| told.get(place).filter(|_| listing.is_abridged(index)).cloned();
+        let conflict = core.iter().enumerate().map(|(place, &index)| (index, why(place, index).unwrap_or_default()));
+        let conflict = conflict.collect();
         let page = page(judged, &listing, Listed { operations, conflict, failed: 0 }, Report::default());
         let (_, rest) = page.split_once("id=\"data\">").expect("data");
         serde_json::from_str(rest.split("</script>").next().expect("an end")).expect("JSON")

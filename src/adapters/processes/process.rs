@@ -459,7 +459,8 @@ mod tests {
         let command = "read line; echo $line; read line; echo no idea >&2; exit 3";
         let error = ask_twice(command, PATIENCE).unwrap_err();
         let expected = "the core has ended with no idea (exit status: 3); it was asked two";
-        assert_eq!(error, Rule::SpeakWhenAsked.broken(expected));
+        assert!(matches!(error, CoreError::Ended(_)), "{error:?}");
+        assert_eq!(error.to_string(), expected);
     }
 
     #[test]
