@@ -11,6 +11,7 @@ use crate::outcome::Verdict;
 use crate::plant::Plants;
 use crate::progress::Task;
 use crate::sim::RunOptions;
+use crate::sim::runner::Played;
 
 /// The result of a search for a finding in one version of a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,7 +123,8 @@ fn search_one(
     let note = |seed: u64| task.note(format!("{} in {core}, run {seed} of at most {seeds}", wanted.name));
     if wanted.violations.is_empty() {
         // `others` lacks this finding, so its cure is on also in a version for which the finding is not listed.
-        return Ok(search_report(wanted, &others.with_cures(named, wanted.cure.as_deref()), seeds, &note));
+        let named = others.with_cures(named, wanted.cure.as_deref());
+        return Ok(search_report(wanted, &others, &named, seeds, &note));
     }
     let mut undecided = None;
     for seed in 1..=seeds {
@@ -141,11 +143,22 @@ fn search_one(
 }
 
 /// Looks for a finding that has no listed violation, in the reports of its cure.
-fn search_report(wanted: &ListedFinding, named: &Named, seeds: u64, note: &dyn Fn(u64)) -> Search {
+fn search_report(
+    wanted: &ListedFinding,
+    others: &FindingList,
+    named: &Named,
+    seeds: u64,
+    note: &dyn Fn(u64),
+) -> Search {
+    let with_all_cures = others.with_cures(named, others.reporting_cures(named));
+    let reports = |played: &Played| played.prevented.iter().any(|report| report.finding == wanted.name);
     let is_reported = |&seed: &u64| {
         note(seed);
-        let played = runner::play(&plan_for(named, seed, Plants::NONE), RunOptions::default());
-        played.prevented.iter().any(|report| report.finding == wanted.name)
+        let play = |named: &Named| runner::play(&plan_for(named, seed, Plants::NONE), RunOptions::default());
+        let first = play(named);
+        // Another finding may have ended the run before the cause of this one.
+        let has_failed = matches!(first.finished.outcome.verdict, Verdict::Violated(_));
+        reports(&first) || (has_failed && reports(&play(&with_all_cures)))
     };
     (1..=seeds).find(is_reported).map_or(Search::NotSeen { seeds }, |seed| Search::Seen { seed })
 }

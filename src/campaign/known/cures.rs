@@ -152,7 +152,7 @@ impl FindingList {
     }
 
     /// The cures of this list that are not yet on, and that all cores of the cluster, or the core of a role, declare as reporting.
-    fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
+    pub(crate) fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
         let cores: BTreeSet<&str> = named.scenario.cores().collect();
         let declared = |core| builds::declared(core).cures.reporting;
         let of_cluster =
