@@ -196,6 +196,7 @@ pub mod text {
 
 pub mod trace {
     pub use crate::trace::codec::{decode, encode};
+    pub use crate::trace::event::{Act, Deed, DiskOperation, DownCause, Message, Start, State, Violation};
     pub use crate::trace::recorder::Trace;
     pub use crate::trace::timeline::{json_line, last_causes, line as timeline_line};
     pub use crate::trace::words::event as event_in_words;

@@ -2,6 +2,7 @@
 
 pub(crate) mod core_build;
 pub(crate) mod coverage;
+pub(crate) mod event;
 pub(crate) mod missed;
 
 use std::collections::BTreeMap;

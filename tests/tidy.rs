@@ -168,6 +168,7 @@ fn every_allowance_is_tested() {
 #[test]
 fn reports_parse_no_sentences() {
     obeyed(sentences::readers_use_typed_events(&CRATE));
+    obeyed(sentences::only_the_decoder_reads_old_traces(&CRATE));
     obeyed(sentences::scripts_parse_no_text(&files("src/report/page", "js")));
 }
 

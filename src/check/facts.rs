@@ -64,13 +64,7 @@ impl Details {
         }
     }
 
-    /// The violation as a release without the fact [`ORIGIN`] has stored it; `None` if it lacks that fact.
-    pub(crate) fn without_origin(&self) -> Option<Details> {
-        let mut older = self.clone();
-        older.facts.0.remove(ORIGIN).map(|_| older)
-    }
-
-    /// The signature of a failure that is no crash. The results of commit 72ca10b and earlier have it for crashes, too.
+    /// The signature of a failure that is no crash.
     pub(crate) fn signature_by_check(&self, property: &str) -> String {
         let check = CHECKS.iter().find_map(|name| self.facts.get(name)?.text());
         let check = check.map_or(String::new(), |check| format!(": {check}"));
@@ -108,6 +102,12 @@ impl TryFrom<BTreeMap<String, Fact>> for Facts {
 }
 
 impl Facts {
+    /// The same facts without the one of this name.
+    pub(crate) fn without(mut self, name: &str) -> Facts {
+        self.0.remove(name);
+        self
+    }
+
     /// These and one more, if it is known.
     #[must_use]
     #[doc(hidden)]

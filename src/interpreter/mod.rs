@@ -16,6 +16,7 @@
 //! | [`measurement`] | the clients whose availability a run measures |
 //! | [`clients`] | the settings and the work of each client |
 
+pub(crate) mod acts;
 pub(crate) mod clients;
 pub(crate) mod cluster;
 pub(crate) mod conditions;

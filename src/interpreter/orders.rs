@@ -7,6 +7,7 @@ use crate::interpreter::HostId;
 use crate::scenario::Fault;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Format, Moment};
+use crate::trace::event::Act;
 
 #[derive(Debug)]
 pub(crate) enum Order<'a> {
@@ -91,6 +92,17 @@ pub(crate) enum Goal {
     Admit(HostId),
     /// `kraft.version` is 1.
     Upgrade,
+}
+
+impl Goal {
+    /// The operator's remark about this goal, for the trace: these words, and then the goal.
+    pub(crate) fn remark(self, words: &str) -> Act {
+        let node = match self {
+            Goal::Add(node) | Goal::Remove(node) | Goal::Admit(node) => Some(node.0),
+            Goal::Upgrade => None,
+        };
+        Act::remark(node, format!("the operator {words} {self}"))
+    }
 }
 
 impl fmt::Display for Goal {

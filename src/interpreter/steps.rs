@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::interpreter::HostId;
+use crate::interpreter::acts;
 use crate::interpreter::cluster::{ClusterState, Driver, Process};
 use crate::interpreter::conditions::Conditions;
 use crate::interpreter::orders::{Between, Goal, Link, Order, Timing, pairs};
@@ -11,7 +12,7 @@ use crate::interpreter::progress::SCRIPT_POLL;
 use crate::interpreter::targets::{
     Taken, resolve, resolve_each, resolve_pair, resolve_partition, resolve_sorted, resolve_victims, turns_of,
 };
-use crate::interpreter::words::{cut_in_words, named};
+use crate::interpreter::words::named;
 use crate::outcome::missed::MissCause;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
@@ -227,7 +228,7 @@ fn cut_between(driver: &mut impl Driver, kind: Fault, groups: [Vec<HostId>; 2]) 
     // Clients have no links with each other.
     links.retain(|(from, to)| from.min(to).index() < node_count);
     if links.is_empty() {
-        let why = format!("{}: there is no such link", cut_in_words(kind, &groups, node_count));
+        let why = format!("{}: there is no such link", acts::cut(kind, &groups, node_count));
         driver.miss(MissCause::StateOfRun, why);
     } else {
         driver.carry_out(Order::Cut { kind, between: Between { groups, links: links.clone() } });

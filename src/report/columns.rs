@@ -28,27 +28,26 @@ use crate::report::story::mentions::Mentions;
 use crate::report::story::text::beside_node;
 use crate::report::story::threads;
 use crate::report::story::waits::Waiter;
-use crate::report::tracks::{self, Field, STATES, Track, voter_track};
-use crate::report::{Operation, Report, finding, schema};
+use crate::report::tracks::{self, Field, STATES, Track};
+use crate::report::{Operation, Report, schema};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind};
 use crate::trace::core_log::LogLine;
 use crate::trace::states::{Change, NodeChange};
-use crate::trace::typed::{Fault, Kind, TypedEvent};
-use crate::trace::{Event, Place, words};
+use crate::trace::{Event, EventKind, Place, timeline, words};
 
 /// All data of a page, as the text of a JSON object.
 pub(crate) fn json(report: &Report<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
-    let events = TypedEvent::all(report.events);
-    table.name_places(&events, &report.operations);
+    let events = report.events;
+    table.name_places(events, &report.operations);
     match events.is_empty() {
         true => table.enter_operations(report),
-        false => table.enter(&events),
+        false => table.enter(events),
     }
-    table.write(report, &events)
+    table.write(report, events)
 }
 
 /// The data as the page reads it: `run.js` says what it makes of them.
@@ -160,7 +159,7 @@ struct FindingData<'a> {
     conflict: &'a [(usize, String)],
     /// The causes that are faults of one node, by their indexes: the place of the node, and the words beside it.
     hits: BTreeMap<usize, (usize, String)>,
-    notes: Vec<&'a (String, Option<usize>)>,
+    notes: &'a [(String, Option<usize>)],
     orders: &'a [String],
     prefix: Option<PrefixData<'a>>,
     remedy: Option<&'a str>,
@@ -179,13 +178,12 @@ struct PrefixData<'a> {
 }
 
 /// The tracks of one node. On the page a field has two columns: `epochAt` with the rows of its changes, `epoch` with its values.
-/// The second member has its voters.
-struct NodeTracks(BTreeMap<Field, Track>, Track);
+struct NodeTracks(BTreeMap<Field, Track>);
 
 impl Serialize for NodeTracks {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let tracks = Field::ALL.into_iter().map(|field| (field.name(), self.0.get(&field)));
-        serializer.collect_map(tracks.chain([("voters", Some(&self.1))]).flat_map(|(name, track)| {
+        serializer.collect_map(tracks.flat_map(|(name, track)| {
             let (rows, values) =
                 track.into_iter().flatten().map(|&(row, value)| (Exact(row as i128), Exact(value.into()))).unzip();
             let columns: [(String, Vec<Exact>); 2] = [(format!("{name}At"), rows), (name.to_owned(), values)];
@@ -245,7 +243,7 @@ impl Texts {
 
 impl Table {
     /// The world, clients, nodes.
-    fn name_places(&mut self, events: &[TypedEvent<'_>], operations: &[Operation]) {
+    fn name_places(&mut self, events: &[Event], operations: &[Operation]) {
         let mut places: Vec<Place> = events.iter().map(|event| event.place).chain([Place::World]).collect();
         places.extend(events.iter().filter_map(|event| peer(&event.kind)));
         let rank = |place: &Place| match place {
@@ -270,7 +268,7 @@ impl Table {
         *self.place_numbers.get(name).expect("invariant: all places were named")
     }
 
-    fn enter(&mut self, events: &[TypedEvent<'_>]) {
+    fn enter(&mut self, events: &[Event]) {
         let places: BTreeMap<Place, usize> = (events.iter().map(|event| event.place))
             .chain(events.iter().filter_map(|event| peer(&event.kind)))
             .map(|place| (place, self.place(&words::place(place))))
@@ -278,21 +276,21 @@ impl Table {
         let row_of = |id| events.binary_search_by_key(&id, |event| event.id).ok();
         for (row, event) in events.iter().enumerate() {
             let text = match &event.kind {
-                Kind::Sent { message, .. } | Kind::Received { message, .. } => {
-                    self.texts.number(&message.text.to_string())
+                EventKind::Sent { message, .. } | EventKind::Received { message, .. } => {
+                    self.texts.number(&message.to_string())
                 }
-                Kind::Lost { message, why, .. } => self.texts.number(&format!("{}: {why}", message.text)),
+                EventKind::Lost { message, why, .. } => self.texts.number(&format!("{message}: {why}")),
                 _ => self.texts.number(&words::event(event)),
             };
             self.labels.extend(appearance::label(event).map(|label| (text, label)));
             self.short_labels.extend(appearance::short_label(&event.kind).map(|label| (text, label)));
-            if let Kind::Operation { index, operation } = &event.kind {
+            if let EventKind::Operation { index, operation } = &event.kind {
                 self.span(*index, row, operation.returned.is_some());
             }
             self.rows.push(Row {
                 at: event.at,
                 place: places[&event.place],
-                kind: kind_number(event.kind_name()),
+                kind: kind_number(timeline::kind(&event.kind)),
                 subkind: Subkind::of(&event.kind),
                 text,
                 cause: event.cause.and_then(row_of).filter(|&cause| cause < row),
@@ -354,12 +352,11 @@ impl Table {
     fn enter_fault(&mut self, fault: &nemesis::Fault) {
         let (place, text) = (self.place(&words::place(Place::World)), self.texts.number(&fault.words));
         let (at, kind) = (Instant(fault.stamp), kind_number("fault"));
-        let short = appearance::short_label(&Kind::Fault(Fault::of_history(fault)));
-        self.short_labels.extend(short.map(|label| (text, label)));
+        self.short_labels.extend(fault.brief().map(|label| (text, label.to_owned())));
         self.rows.push(Row { at, place, kind, subkind: Subkind::Other, text, cause: None, peer: None });
     }
 
-    fn write(mut self, report: &Report<'_>, events: &[TypedEvent<'_>]) -> String {
+    fn write(mut self, report: &Report<'_>, events: &[Event]) -> String {
         let operations = self.operations(report);
         let mut before = 0;
         let since = self.rows.iter().map(|row| row.at.0 - std::mem::replace(&mut before, row.at.0));
@@ -379,11 +376,7 @@ impl Table {
             subkinds: Subkind::NAMES,
             roles: STATES,
             operations,
-            tracks: tracks
-                .map(|(node, of)| {
-                    (self.place(&words::place(Place::Node(node))), NodeTracks(of, voter_track(events, node)))
-                })
-                .collect(),
+            tracks: tracks.map(|(node, of)| (self.place(&words::place(Place::Node(node))), NodeTracks(of))).collect(),
             texts: self.texts.in_order(),
             labels: &self.labels,
             short_labels: &self.short_labels,
@@ -481,7 +474,7 @@ impl Table {
         report.operations.iter().enumerate().map(tuple).collect()
     }
 
-    fn finding<'r>(&self, Report { finding, .. }: &'r Report<'_>, events: &[TypedEvent<'_>]) -> FindingData<'r> {
+    fn finding<'r>(&self, Report { finding, .. }: &'r Report<'_>, events: &[Event]) -> FindingData<'r> {
         let hit = |(index, &row): (usize, &usize)| {
             let event = events.get(row)?;
             let (node, words) = beside_node(&event.kind, finding.words.get(index).unwrap_or(&words::what(event)))?;
@@ -493,10 +486,10 @@ impl Table {
             causes: &finding.causes,
             conflict: &finding.conflict,
             hits: finding.causes.iter().enumerate().filter_map(hit).collect(),
-            notes: finding.notes.iter().filter(|(note, _)| finding::remedy_in(note).is_none()).collect(),
+            notes: &finding.notes,
             orders: &finding.orders,
             prefix: prefix.map(|prefix| PrefixData { order: &prefix.order, sentence: &prefix.sentence }),
-            remedy: finding.notes.iter().find_map(|(note, _)| finding::remedy_in(note)),
+            remedy: finding.remedy.as_deref(),
             replay: finding.replay.as_deref(),
             rule: finding.rule.as_ref(),
             sentence: &finding.sentence,
@@ -507,10 +500,10 @@ impl Table {
     }
 }
 
-fn peer(kind: &Kind<'_>) -> Option<Place> {
+fn peer(kind: &EventKind) -> Option<Place> {
     match kind {
-        Kind::Sent { to, .. } | Kind::Lost { to, .. } => Some(*to),
-        Kind::Received { from, .. } => Some(*from),
+        EventKind::Sent { to, .. } | EventKind::Lost { to, .. } => Some(*to),
+        EventKind::Received { from, .. } => Some(*from),
         _ => None,
     }
 }

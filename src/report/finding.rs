@@ -13,14 +13,13 @@ use crate::history::operation::{Invocation, Outcome};
 use crate::history::value;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::report::older;
 use crate::report::result::{Core, Summary};
+use crate::report::stored;
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::scenario::fault::Fault;
 use crate::text::plain::counted;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, Place, timeline, words};
+use crate::trace::{Event, EventKind, Place, timeline, words};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
@@ -45,7 +44,6 @@ pub(crate) fn with_story(
     };
     let Some(message) = summary.message.as_ref().filter(|_| summary.verdict != "undecided") else { return finding };
     let at_stake = summary.details.as_ref().and_then(|details| story::at_stake(details, events));
-    let events = &TypedEvent::all(events);
     finding.causes = causes(events);
     (finding.conflict, finding.prefix) = match core {
         Some(core) => conflict(summary, core, history),
@@ -95,14 +93,9 @@ pub(super) fn shown_one(operation: &history::Operation) -> Operation {
 
 /// Shows a story in the place of the events that led to the violation.
 fn tell(finding: &mut Finding, Story { moments, remedy, .. }: Story) {
-    finding.notes.extend(remedy.map(|remedy| (format!("{REMEDY}{remedy}"), None)));
+    finding.remedy = remedy;
     finding.times.clear();
     (finding.causes, finding.words) = moments.into_iter().map(|Moment { row, what, .. }| (row, what)).unzip();
-}
-
-/// The correct behaviour, if this note has it. [`Finding`] is released, and has no field for it.
-pub(super) fn remedy_in(note: &str) -> Option<&str> {
-    note.strip_prefix(REMEDY)
 }
 
 fn sentence(summary: &Summary, operations: usize) -> String {
@@ -122,8 +115,8 @@ fn rule(summary: &Summary) -> Option<(String, String)> {
 
 /// The rows of the last events that led to the violation, the violation included: the chain of causes first, and where that
 /// is shorter, the latest of what else mattered on the places it touches. (On any place, where it touches none but the world.)
-fn causes(events: &[TypedEvent<'_>]) -> Vec<usize> {
-    let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));
+fn causes(events: &[Event]) -> Vec<usize> {
+    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated(_));
     let Some(last) = events.iter().rposition(is_violation) else { return Vec::new() };
     let mut chosen: BTreeSet<usize> = timeline::chain(events, last).take(CAUSES_SHOWN - 1).chain([last]).collect();
     let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
@@ -142,14 +135,14 @@ fn causes(events: &[TypedEvent<'_>]) -> Vec<usize> {
 /// The last events that mattered during these operations, by row. Equal events in a row are one, with their number, so
 /// that a repeated fault does not hide the others.
 fn events_during(
-    events: &[TypedEvent<'_>],
+    events: &[Event],
     history: &[history::Operation],
     conflict: &[(usize, String)],
 ) -> Vec<(usize, usize)> {
     let operations = || conflict.iter().map(|(index, _)| &history[*index]);
     let from = operations().map(|operation| operation.invoked).min();
     let to = operations().filter_map(|operation| operation.returned).max();
-    let is_then = |event: &TypedEvent<'_>| Some(event.at) >= from && Some(event.at) <= to;
+    let is_then = |event: &Event| Some(event.at) >= from && Some(event.at) <= to;
     let rows = events.iter().enumerate().filter(|(_, event)| is_then(event) && matters(&event.kind));
     let mut told: Vec<(usize, usize)> = Vec::new();
     for (row, event) in rows {
@@ -164,19 +157,19 @@ fn events_during(
 }
 
 /// Whether an event changes a node's visible state; false for events that happen thousands of times.
-fn matters(kind: &Kind<'_>) -> bool {
+fn matters(kind: &EventKind) -> bool {
     match kind {
-        Kind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
-        Kind::Started { .. } | Kind::Down { .. } | Kind::Fault(_) => true,
-        Kind::State { state, .. } => state.is_notable(),
+        EventKind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
+        EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Fault(_) => true,
+        EventKind::State(state) => state.is_notable(),
         _ => false,
     }
 }
 
 /// Whether something happened on one of these places, or was done to it: `n2 loses power`.
-fn is_on(event: &TypedEvent<'_>, places: &BTreeSet<Place>) -> bool {
+fn is_on(event: &Event, places: &BTreeSet<Place>) -> bool {
     match &event.kind {
-        Kind::Fault(fault) => fault.places.iter().any(|place| places.contains(place)),
+        EventKind::Fault(fault) => fault.places().iter().any(|place| places.contains(place)),
         _ => places.contains(&event.place),
     }
 }
@@ -185,20 +178,20 @@ fn is_on(event: &TypedEvent<'_>, places: &BTreeSet<Place>) -> bool {
 pub(super) fn is_about(summary: &Summary, core: &Core) -> bool {
     match (&summary.details, &core.details) {
         (Some(details), Some(conflict)) => details.is_same_conflict(conflict),
-        _ => older::tells_of(summary.message.as_deref().unwrap_or_default(), &core.message),
+        _ => stored::tells_of(summary.message.as_deref().unwrap_or_default(), &core.message),
     }
 }
 
 /// The leader of each epoch that the violation names.
-fn leaders_named(summary: &Summary, events: &[TypedEvent<'_>]) -> Vec<(String, Option<usize>)> {
+fn leaders_named(summary: &Summary, events: &[Event]) -> Vec<(String, Option<usize>)> {
     let epochs = match &summary.details {
         Some(details) => details.facts.numbers("epoch"),
-        None => older::epochs(summary.message.as_deref().unwrap_or_default()),
+        None => stored::epochs(summary.message.as_deref().unwrap_or_default()),
     };
     let mut notes = Vec::new();
     for epoch in epochs {
         for (row, event) in events.iter().enumerate() {
-            let Kind::Note(Note::Became { role: RoleKind::Leader, epoch: of, .. }) = &event.kind else { continue };
+            let EventKind::Note(Note::Became { role: RoleKind::Leader, epoch: of, .. }) = &event.kind else { continue };
             if u64::from(of.0) == epoch {
                 let place = words::place(event.place);
                 notes.push((format!("{place} became leader of epoch {epoch} at {}", event.at), Some(row)));
@@ -213,16 +206,16 @@ fn leaders_named(summary: &Summary, events: &[TypedEvent<'_>]) -> Vec<(String, O
 
 /// The last fault before the first event of the chain, and how many there were. A story has few events of a long time, so
 /// the last fault before its end counts, unless the story names faults itself. Jitter is left out, because it hits hundreds of messages.
-fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String, Option<usize>)> {
+fn faults_before(finding: &Finding, events: &[Event]) -> Option<(String, Option<usize>)> {
     let (end, what_follows) = match finding.words.is_empty() {
         true => (*finding.causes.first()?, "these events"),
         false => (*finding.causes.last()?, "the violation"),
     };
-    if !finding.words.is_empty() && finding.causes.iter().any(|&row| matches!(events[row].kind, Kind::Fault(_))) {
+    if !finding.words.is_empty() && finding.causes.iter().any(|&row| matches!(events[row].kind, EventKind::Fault(_))) {
         return None;
     }
-    let kind = |event: &TypedEvent<'_>| if let Kind::Fault(fault) = &event.kind { fault.kind } else { None };
-    let is_fault = |event: &TypedEvent<'_>| kind(event).is_some_and(|kind| kind != Fault::Jitter);
+    let kind = |event: &Event| if let EventKind::Fault(fault) = &event.kind { fault.kind } else { None };
+    let is_fault = |event: &Event| kind(event).is_some_and(|kind| kind != Fault::Jitter);
     let row = events[..end].iter().rposition(is_fault)?;
     let count = events[..end].iter().filter(|event| is_fault(event)).count();
     let (what, at) = (words::what(&events[row]), events[row].at);
@@ -255,7 +248,7 @@ fn conflict(summary: &Summary, core: &Core, history: &[history::Operation]) -> (
 fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(usize, String)> {
     let (spoken, operations) = match &summary.details {
         Some(details) => (details.facts.texts("value"), details.facts.numbers("operation")),
-        None => (older::values(summary.message.as_deref().unwrap_or_default()), Vec::new()),
+        None => (stored::values(summary.message.as_deref().unwrap_or_default()), Vec::new()),
     };
     let operations = operations.into_iter().filter_map(|index| usize::try_from(index).ok());
     let mut appends: BTreeMap<usize, String> =
@@ -268,7 +261,7 @@ fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(u
     appends.into_iter().collect()
 }
 
-fn before_violation(events: &[TypedEvent<'_>], history: &[history::Operation]) -> Prefix {
+fn before_violation(events: &[Event], history: &[history::Operation]) -> Prefix {
     let told = history.iter().filter(|operation| operation.returned.is_some()).count();
     let allowed = events.len() - 1;
     let answers = if told == 1 { "answer" } else { "answers" };
@@ -277,8 +270,6 @@ fn before_violation(events: &[TypedEvent<'_>], history: &[history::Operation]) -
         order: Vec::new(),
     }
 }
-
-const REMEDY: &str = "correct behaviour: ";
 
 /// How many events of the chain that led to a violation come first on the page.
 const CAUSES_SHOWN: usize = 10;
@@ -293,7 +284,8 @@ mod tests {
     use crate::history::{ClientId, Completion, Invocation, Outcome};
     use crate::ids::{Epoch, ReplicaId};
     use crate::time::Instant;
-    use crate::trace::{EventId, EventKind};
+    use crate::trace::EventId;
+    use crate::trace::event::{Act, Violation};
 
     fn append(values: &[u64], invoked: u64, returned: u64, offset: u64) -> history::Operation {
         history::Operation {
@@ -357,8 +349,8 @@ mod tests {
         let (message, operations) = ("a write is lost".to_owned(), vec![(1, "".into())]);
         let core = Core { message, details: details(1), operations, orders: Vec::new() };
         let event = |id, kind| Event { id: EventId(id), cause: None, at: Instant(id), place: Place::World, kind };
-        let fault = || EventKind::Fault { kind: None, what: "n1 is back".into() };
-        let violation = EventKind::Violated { property: "log_linearizable", message: "lost".into() };
+        let fault = || EventKind::Fault(Act::remark_on(1, "is back"));
+        let violation = EventKind::Violated(Violation::new("log_linearizable", "lost".into()));
         let events = [event(1, fault()), event(3, fault()), event(4, fault()), event(9, violation)];
         let finding = of_run(&Summary { details: details(1), ..violated("lost") }, Some(&core), &events, &history);
         assert_eq!((finding.causes, finding.sentence.as_str()), (vec![1], "lost."));
@@ -389,7 +381,7 @@ mod tests {
             (None, leads(3)),
             (None, leads(4)),
             (None, EventKind::Tick),
-            (Some(EventId(2)), EventKind::Violated { property: "leaders_are_elected", message: String::new() }),
+            (Some(EventId(2)), EventKind::Violated(Violation::new("leaders_are_elected", String::new()))),
         ];
         let event =
             |(id, (cause, kind))| Event { id: EventId(id), cause, at: Instant(id), place: Place::Node(2), kind };
@@ -405,12 +397,11 @@ mod tests {
     #[test]
     fn the_last_fault_may_lie_between_the_events_of_a_story() {
         let event = |id, kind| Event { id: EventId(id), cause: None, at: Instant(id), place: Place::World, kind };
-        let fault = || EventKind::Fault { kind: Some(Fault::Isolate), what: "n1 is cut off".into() };
+        let fault = || EventKind::Fault(Act { kind: Some(Fault::Isolate), ..Act::remark_on(1, "is cut off") });
         let events = [event(0, fault()), event(1, EventKind::Tick), event(2, fault()), event(3, EventKind::Tick)];
         let told = |words: &[&str]| {
             let words = words.iter().copied().map(str::to_owned).collect();
-            faults_before(&Finding { causes: vec![1, 3], words, ..Finding::default() }, &TypedEvent::all(&events))
-                .expect("a fault")
+            faults_before(&Finding { causes: vec![1, 3], words, ..Finding::default() }, &events).expect("a fault")
         };
         assert_eq!(told(&[]).1, Some(0));
         let (sentence, row) = told(&["leads epoch 1", "VIOLATED"]);

@@ -122,6 +122,7 @@ mod tests {
 
     use crate::report::{Finding, Operation};
     use crate::time::Instant;
+    use crate::trace::event::{DiskOperation, Message};
     use crate::trace::{Event, EventId, EventKind, Place};
 
     /// Texts that try to end the element they stand in, or to be taken for something else.
@@ -139,8 +140,8 @@ mod tests {
     fn hostile_page(text: &str) -> String {
         let event = |id, kind| Event { id: EventId(id), cause: None, at: Instant(id), place: Place::Node(0), kind };
         let events = [
-            event(0, EventKind::Sent { to: Place::World, what: text.into() }),
-            event(1, EventKind::Disk { what: text.into() }),
+            event(0, EventKind::Sent { to: Place::World, message: Message::described(text) }),
+            event(1, EventKind::Disk(DiskOperation::Sync { file: text.into() })),
         ];
         let finding = Finding {
             verdict: text.into(),

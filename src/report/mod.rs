@@ -15,7 +15,7 @@
 //! ([`html`]), and is shown by `textContent` alone. The page's policy forbids every source but its own code, which it names
 //! by hash; so neither a trace nor any other text can make it run, load or send anything.
 //!
-//! **Typed events.** Reports match on `trace::typed`. They show the sentence of an event and never search it, and neither does
+//! **Typed events.** Reports match on `trace::event`. They show the sentence of an event and never search it, and neither does
 //! the page's code, which gets columns for what it needs. `tests/tidy` checks both.
 //!
 //! **Derived facts.** A trace records sent and received messages; a message was *lost* if it has no arrival. The end of a node's
@@ -37,10 +37,10 @@ pub(crate) mod html;
 pub(crate) mod index;
 pub(crate) mod junit;
 pub(crate) mod listing;
-pub(crate) mod older;
 pub(crate) mod plots;
 pub(crate) mod result;
 pub(crate) mod schema;
+mod stored;
 pub(crate) mod story;
 pub(crate) mod tracks;
 pub(crate) mod xml;
@@ -72,6 +72,8 @@ pub struct Finding {
     pub words: Vec<String>,
     /// How many equal events in a row each of these events stands for; empty if each stands for itself.
     pub times: Vec<usize>,
+    /// The correct behaviour, from the story.
+    pub remedy: Option<String>,
     /// Further explanations, a sentence each, with the event to look at where there is one.
     pub notes: Vec<(String, Option<usize>)>,
     /// The command that repeats the run or the check.

@@ -11,8 +11,7 @@ use crate::report::appearance::Subkind;
 use crate::report::{Ending, Operation};
 use crate::time::Instant;
 use crate::trace::states::Course;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{EventId, Place, words};
+use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// Times are nanoseconds after `from`.
 #[derive(Serialize)]
@@ -82,17 +81,17 @@ impl Plots {
     }
 
     /// The plots of a run; `None` if it has no operations.
-    pub fn of_run(operations: &[Operation], trace: &[TypedEvent<'_>], courses: &[Course]) -> Option<Plots> {
+    pub fn of_run(operations: &[Operation], trace: &[Event], courses: &[Course]) -> Option<Plots> {
         let end = trace.last().filter(|_| !operations.is_empty())?.at;
         let point = |&Operation { invoked, returned, ending, .. }: &Operation| Point { invoked, returned, ending };
         let mut plots = Plots::new(operations.iter().map(point), (Instant(0), end));
         let ends = fault_ends(trace, courses, end);
         for event in trace {
             let is_rare_fault =
-                matches!(event.kind, Kind::Fault(_)) && Subkind::of(&event.kind) != Subkind::FrequentFault;
+                matches!(event.kind, EventKind::Fault(_)) && Subkind::of(&event.kind) != Subkind::FrequentFault;
             let Some(&until) = ends.get(&event.id).or(is_rare_fault.then_some(&event.at)) else { continue };
             let words = match event.kind {
-                Kind::Down { .. } => format!("{} is down", words::place(event.place)),
+                EventKind::Down { .. } => format!("{} is down", words::place(event.place)),
                 _ => words::what(event),
             };
             plots.add_fault((event.at, Some(until)), words);
@@ -117,7 +116,7 @@ impl Plots {
 }
 
 /// The end of each lasting fault and of each time in which a node is down, by the event that begins it.
-fn fault_ends(trace: &[TypedEvent<'_>], courses: &[Course], end_of_run: Instant) -> BTreeMap<EventId, Instant> {
+fn fault_ends(trace: &[Event], courses: &[Course], end_of_run: Instant) -> BTreeMap<EventId, Instant> {
     let mut ends: BTreeMap<EventId, Instant> = BTreeMap::new();
     // A fault has a course at each node that it hits.
     for course in courses {
@@ -127,10 +126,10 @@ fn fault_ends(trace: &[TypedEvent<'_>], courses: &[Course], end_of_run: Instant)
     let mut down: BTreeMap<Place, EventId> = BTreeMap::new();
     for event in trace {
         match event.kind {
-            Kind::Down { .. } => {
+            EventKind::Down { .. } => {
                 down.entry(event.place).or_insert(event.id);
             }
-            Kind::Started { .. } => ends.extend(down.remove(&event.place).map(|id| (id, event.at))),
+            EventKind::Started { .. } => ends.extend(down.remove(&event.place).map(|id| (id, event.at))),
             _ => {}
         }
     }

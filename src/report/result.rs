@@ -27,10 +27,9 @@ use crate::report::story::past::Past;
 use crate::report::story::{Story, logged, logs, waits};
 use crate::report::{Finding, Prefix, Report, finding, html, listing, schema};
 use crate::time::Instant;
-use crate::trace::Event;
 use crate::trace::core_log::LogLine;
 use crate::trace::states::NodeStates;
-use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, EventKind};
 
 /// The content of `verdict.json`.
 #[derive(Clone, Debug, Default)]
@@ -174,8 +173,7 @@ pub(crate) fn page_of_run(
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
     check_order(events)?;
-    let trace = TypedEvent::all(events);
-    let history = operations(&trace)?;
+    let history = operations(events)?;
     let past = Past::with_states(events, states).zip(summary.details.as_ref());
     let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));
     let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
@@ -187,14 +185,14 @@ pub(crate) fn page_of_run(
     let names = told.and_then(|((past, _), story)| causes::names(past, story));
     let logged = told.zip(focus.as_ref()).map(|(((past, _), story), focus)| logged::lines(past, story, focus, log));
     let subjects = focus.iter().flat_map(Focus::named);
-    let subjects = subjects.map(|(kind, name)| (kind, Mentions::of(&name, &trace, states, log), name)).collect();
+    let subjects = subjects.map(|(kind, name)| (kind, Mentions::of(&name, events, states, log), name)).collect();
     let logged = logged.unwrap_or_default();
     let waits = past.map_or(Vec::new(), |(past, details)| waits::of_violation(&past, details));
     let mut finding = finding::with_story(&summary, core, events, &history, story);
     let of_history = of_history(&history, core, &mut finding);
     let is_about_conflict = core.is_some_and(|core| finding::is_about(&summary, core));
     let operations = finding::shown(&history);
-    let plots = Plots::of_run(&operations, &trace, &states.courses);
+    let plots = Plots::of_run(&operations, events, &states.courses);
     let Summary { title, facts, .. } = summary;
     Ok(html::page(&Report {
         title,
@@ -247,11 +245,10 @@ fn check_order(events: &[Event]) -> Result<(), ReadError> {
 }
 
 /// The operations of a trace, each as its last event has it.
-fn operations(events: &[TypedEvent<'_>]) -> Result<Vec<Operation>, ReadError> {
+fn operations(events: &[Event]) -> Result<Vec<Operation>, ReadError> {
     let mut operations: Vec<Operation> = Vec::new();
     for event in events {
-        let Kind::Operation { index, operation } = &event.kind else { continue };
-        let operation = &**operation;
+        let EventKind::Operation { index, operation } = &event.kind else { continue };
         match *index {
             known if known < operations.len() => operations[known] = operation.clone(),
             next if next == operations.len() => operations.push(operation.clone()),
@@ -315,7 +312,10 @@ const NEEDED: [(&str, &str); 3] =
 mod tests {
     use super::*;
     use crate::history::{self, ClientId, Invocation, Outcome};
-    use crate::trace::{EventId, EventKind, Place, codec};
+    use crate::ids::Epoch;
+    use crate::raft::view::RoleKind;
+    use crate::trace::event::{Message, State};
+    use crate::trace::{EventId, Place, codec};
 
     const VERDICT: &str = r#"{"verdict": "violated", "scenario": "calm", "seed": 18446744073709551615, "plants": ["a", "b"],
         "at_nanoseconds": 5, "message": "m", "property": "p", "faults": {"kill": 2}, "digest": null}"#;
@@ -382,8 +382,8 @@ mod tests {
     /// A page is made of whatever the decoder lets pass, or refused with words.
     #[test]
     fn damaged_traces_are_no_panic() {
-        let sent = EventKind::Sent { to: Place::Node(1), what: "Fetch@4 98..99 hw=98".into() };
-        let state = EventKind::State { what: "leader@4 end=98".into() };
+        let sent = EventKind::Sent { to: Place::Node(1), message: Message::described("Fetch@4 98..99 hw=98") };
+        let state = EventKind::State(State::Role { role: RoleKind::Leader, epoch: Epoch(4), log_end: None });
         let events = [event(1, 5, operation(0)), event(2, 6, sent), event(3, 7, state), event(4, 8, operation(0))];
         let bytes = codec::encode(&events);
         let mut made = 0;

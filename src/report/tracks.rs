@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::trace::Place;
-use crate::trace::typed::{Api, Fault, Kind, NodeFault, SnapshotEvent, State, TypedEvent, Voters};
+use crate::trace::event::{Act, Api, NodeFault, SnapshotEvent, Start, State, Voters};
+use crate::trace::{Event, EventKind, Place};
 
 /// Something that a node has at every moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Field {
-    /// Its role, as an index of [`ROLES`]. A whole server has two further states: ready, and idle.
+    /// Its role, as an index of [`STATES`]. A whole server has two further states: ready, and idle.
     Role,
     Epoch,
     /// The leader that it follows; a node's number, or -1.
@@ -28,11 +28,13 @@ pub enum Field {
     Recovering,
     /// 1 while its process is paused.
     Paused,
+    /// Its voters, as one bit for each node; -1 while it is down.
+    Voters,
 }
 
 impl Field {
     /// All of them, in the order of declaration.
-    pub const ALL: [Field; 8] = [
+    pub const ALL: [Field; 9] = [
         Field::Role,
         Field::Epoch,
         Field::Leader,
@@ -41,6 +43,7 @@ impl Field {
         Field::End,
         Field::Recovering,
         Field::Paused,
+        Field::Voters,
     ];
 
     /// Its name on the page.
@@ -54,11 +57,12 @@ impl Field {
             Field::End => "end",
             Field::Recovering => "recovering",
             Field::Paused => "paused",
+            Field::Voters => "voters",
         }
     }
 }
 
-/// The same, and behind them those of a whole server.
+/// The roles of a replica, and behind them the other states of a node.
 pub(crate) const STATES: [&str; 10] =
     ["unattached", "follower", "prospective", "candidate", "leader", "resigned", "down", "starting", "ready", "idle"];
 const DOWN: i64 = 6;
@@ -69,8 +73,8 @@ const IDLE: i64 = 9;
 /// One node's changes of one field: event and value.
 pub type Track = Vec<(usize, i64)>;
 
-/// The same from typed events.
-pub(crate) fn of(events: &[TypedEvent<'_>]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
+/// The tracks of all nodes.
+pub(crate) fn of(events: &[Event]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
     let mut tracks = Tracks::default();
     for (row, event) in events.iter().enumerate() {
         match event.place {
@@ -82,58 +86,55 @@ pub(crate) fn of(events: &[TypedEvent<'_>]) -> BTreeMap<u32, BTreeMap<Field, Tra
     tracks.of
 }
 
-/// The voters that a node has over time, as one bit for each node; -1 while it is down. [`Field`] is released, and has none for them.
-pub(crate) fn voter_track(events: &[TypedEvent<'_>], node: u32) -> Track {
-    let bits =
-        |voters: &Voters| voters.nodes.iter().fold(0, |bits, voter| bits | 1i64.checked_shl(*voter).unwrap_or(0));
-    let mut track = Track::new();
-    for (row, event) in events.iter().enumerate().filter(|(_, event)| event.place == Place::Node(node)) {
-        let is_end = matches!(event.kind, Kind::Down { .. }) && !track.is_empty();
-        let value = event.kind.voters().map(bits).or(is_end.then_some(-1));
-        track.extend(value.map(|value| (row, value)));
-    }
-    track
-}
-
 #[derive(Default)]
 struct Tracks {
     of: BTreeMap<u32, BTreeMap<Field, Track>>,
 }
 
 impl Tracks {
-    fn on_node(&mut self, row: usize, node: u32, kind: &Kind<'_>) {
+    fn on_node(&mut self, row: usize, node: u32, kind: &EventKind) {
         let mut set = |field, value| self.set(row, node, field, value);
         match kind {
-            Kind::Started { log_end, .. } => {
+            EventKind::Started { start, .. } => {
                 for (field, value) in [(Field::Role, STARTING), (Field::Leader, -1), (Field::HighWatermark, -1)] {
                     set(field, value);
                 }
                 // Another core than ours tells it later.
-                if let Some(end) = log_end {
+                if let Start::Log { end } = start {
                     set(Field::End, end.0 as i64);
                 }
             }
-            Kind::Down { .. } => {
+            EventKind::Down { .. } => {
                 for (field, value) in [(Field::Role, DOWN), (Field::Leader, -1), (Field::Paused, 0)] {
                     set(field, value);
                 }
                 for field in [Field::HighWatermark, Field::Recovering] {
                     set(field, if field == Field::Recovering { 0 } else { -1 });
                 }
-            }
-            Kind::State { state, .. } => match state {
-                State::Ready | State::NoLongerLeads => set(Field::Role, READY),
-                State::Leads => set(Field::Role, RoleKind::Leader as i64),
-                State::Idle => set(Field::Role, IDLE),
-                State::Role { log_end: Some(end) } | State::Snapshot(SnapshotEvent::Installed, end) => {
-                    set(Field::End, end.0 as i64)
+                if self.last(node, Field::Voters) >= 0 {
+                    self.set(row, node, Field::Voters, -1);
                 }
-                State::Voters(Voters { offset: Some(offset), .. }) => self.reaches(row, node, offset.0 as i64 + 1),
+            }
+            EventKind::State(state) => match state {
+                State::Ready | State::NoLongerLeads { partition: None } => set(Field::Role, READY),
+                State::Leads { partition: None } => set(Field::Role, RoleKind::Leader as i64),
+                State::Idle => set(Field::Role, IDLE),
+                State::Role { log_end: Some(end), .. }
+                | State::Snapshot { event: SnapshotEvent::Installed, offset: end, .. } => set(Field::End, end.0 as i64),
+                State::Voters { voters, .. } => self.on_voters(row, node, voters),
                 _ => {}
             },
-            Kind::Sent { message, .. } => self.on_sent(row, node, message.api),
-            Kind::Note(note) => self.on_note(row, node, note),
+            EventKind::Sent { message, .. } => self.on_sent(row, node, message.api()),
+            EventKind::Note(note) => self.on_note(row, node, note),
             _ => {}
+        }
+    }
+
+    fn on_voters(&mut self, row: usize, node: u32, Voters { nodes, offset }: &Voters) {
+        let bits = nodes.iter().fold(0, |bits, voter| bits | 1i64.checked_shl(*voter).unwrap_or(0));
+        self.set(row, node, Field::Voters, bits);
+        if let Some(offset) = offset {
+            self.reaches(row, node, (offset.0 as i64).wrapping_add(1));
         }
     }
 
@@ -173,11 +174,11 @@ impl Tracks {
         }
     }
 
-    fn on_world(&mut self, row: usize, kind: &Kind<'_>) {
-        let Kind::Fault(Fault { node: Some(node), effect: Some(effect), .. }) = *kind else { return };
-        match effect {
-            NodeFault::Pause => self.set(row, node, Field::Paused, 1),
-            NodeFault::PauseEnd => self.set(row, node, Field::Paused, 0),
+    fn on_world(&mut self, row: usize, kind: &EventKind) {
+        let EventKind::Fault(act @ Act { node: Some(node), .. }) = kind else { return };
+        match act.effect() {
+            Some(NodeFault::Pause) => self.set(row, *node, Field::Paused, 1),
+            Some(NodeFault::PauseEnd) => self.set(row, *node, Field::Paused, 0),
             _ => {}
         }
     }
@@ -209,7 +210,8 @@ mod tests {
     use super::*;
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::time::Instant;
-    use crate::trace::{Event, EventId, EventKind};
+    use crate::trace::EventId;
+    use crate::trace::event::{Deed, DownCause, Message};
 
     fn events(kinds: Vec<(Place, EventKind)>) -> Vec<Event> {
         let event = |(id, (place, kind))| Event { id: EventId(id), cause: None, at: Instant(id), place, kind };
@@ -220,19 +222,22 @@ mod tests {
         EventKind::Note(Note::Became { role, epoch: Epoch(epoch), leader: leader.map(ReplicaId) })
     }
 
-    fn sent(what: &str) -> EventKind {
-        EventKind::Sent { to: Place::Node(2), what: what.into() }
+    fn sent(api: Api) -> EventKind {
+        EventKind::Sent {
+            to: Place::Node(2),
+            message: Message::Described { api, is_opaque: false, words: String::new() },
+        }
     }
 
     #[test]
     fn roles_follow_notes_starts_and_falls() {
         let node = Place::Node(1);
         let events = events(vec![
-            (node, EventKind::Started { incarnation: 0, what: "log ends at 7".into() }),
+            (node, EventKind::Started { incarnation: 0, start: Start::Log { end: Offset(7) } }),
             (node, became(RoleKind::Leader, 4, Some(1))),
-            (node, EventKind::Down { what: "power lost".into() }),
+            (node, EventKind::Down { cause: DownCause::PowerLost }),
         ]);
-        let tracks = &of(&TypedEvent::all(&events))[&1];
+        let tracks = &of(&events)[&1];
         assert_eq!(tracks[&Field::Role], [(0, STARTING), (1, RoleKind::Leader as i64), (2, DOWN)]);
         assert_eq!(tracks[&Field::Epoch], [(1, 4)]);
         assert_eq!(tracks[&Field::Leader], [(0, -1), (1, 1), (2, -1)]);
@@ -242,28 +247,33 @@ mod tests {
 
     #[test]
     fn ends_follow_what_is_asked_and_answered() {
-        let node = Place::Node(1);
+        let (node, voters) = (Place::Node(1), Voters { nodes: vec![1, 2], offset: Some(Offset(95)) });
         let events = events(vec![
-            (node, sent("Fetch@4 98@4")),
-            (node, sent("Fetch@4 98..120 hw=98")),
+            (node, sent(Api::FetchRequest { from: Some(Offset(98)) })),
+            (node, sent(Api::FetchResponse { end: Some(Offset(120)) })),
             (node, became(RoleKind::Leader, 5, Some(1))),
-            (node, sent("Fetch@5 98..120 hw=98")),
+            (node, sent(Api::FetchResponse { end: Some(Offset(120)) })),
             (node, EventKind::Note(Note::HighWatermark { to: Offset(119) })),
             (node, EventKind::Note(Note::HighWatermark { to: Offset(121) })),
             (node, EventKind::Note(Note::Diverged { keep: Offset(90) })),
-            (node, EventKind::State { what: "has the voters n1, n2, from offset 95".into() }),
+            (node, EventKind::State(State::Voters { voters, former: Vec::new() })),
         ]);
-        let tracks = &of(&TypedEvent::all(&events))[&1];
+        let tracks = &of(&events)[&1];
         assert_eq!(tracks[&Field::End], [(0, 98), (3, 120), (5, 121), (6, 90), (7, 96)]);
         assert_eq!(tracks[&Field::HighWatermark], [(4, 119), (5, 121)]);
+        assert_eq!(tracks[&Field::Voters], [(7, 0b110)]);
     }
 
     #[test]
     fn pauses_end_when_a_node_goes_on_or_down() {
-        let fault = |what: &str| (Place::World, EventKind::Fault { kind: None, what: what.into() });
-        let down = (Place::Node(3), EventKind::Down { what: "power lost".into() });
-        let events =
-            events(vec![fault("n3 is paused for 1s"), fault("n3 continues"), fault("n3 stands still for 1s"), down]);
-        assert_eq!(of(&TypedEvent::all(&events))[&3][&Field::Paused], [(0, 1), (1, 0), (2, 1), (3, 0)]);
+        let fault = |deed| (Place::World, EventKind::Fault(Act::on(3, deed)));
+        let down = (Place::Node(3), EventKind::Down { cause: DownCause::PowerLost });
+        let events = events(vec![
+            fault(Deed::Paused { lasting: None }),
+            fault(Deed::Continues),
+            fault(Deed::Paused { lasting: None }),
+            down,
+        ]);
+        assert_eq!(of(&events)[&3][&Field::Paused], [(0, 1), (1, 0), (2, 1), (3, 0)]);
     }
 }

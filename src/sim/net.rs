@@ -16,6 +16,7 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::interpreter::acts;
 use crate::protocol::ConnectionId;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
@@ -27,8 +28,8 @@ use crate::sim::context::Context;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::ClusterEvent;
-use crate::text::plain::rounded;
 use crate::time::Instant;
+use crate::trace::event::{Act, Deed};
 
 pub(crate) use crate::sim::connections::Packet;
 pub(crate) use ports::StreamState;
@@ -467,9 +468,7 @@ impl Network {
         let (faults, nodes) = (self.faults, self.nodes);
         let late = |fault_counts: &mut FaultCounts, kind: Fault, nanos: u64| {
             let more = Duration::from_nanos(nanos);
-            fault_counts.add_described(kind, || {
-                format!("a frame of {} takes {:?} longer", link_name(nodes, from, to), rounded(more))
-            });
+            fault_counts.add_described(kind, || Act::of(Deed::FrameLate { link: acts::link((from, to), nodes), more }));
         };
         let stream = self.stream(from, to);
         let mut delay = stream.between(least, most);
@@ -567,15 +566,6 @@ impl Network {
         let decider = &self.decider;
         self.links[link].stream.get_or_insert_with(|| Box::new(decider.stream(&format!("link {}>{}", from.0, to.0))))
     }
-}
-
-/// The name of a link in the trace. Clients are numbered after the nodes.
-fn link_name(nodes: usize, from: HostId, to: HostId) -> String {
-    let name = |host: HostId| match host.index().checked_sub(nodes) {
-        None => format!("n{}", host.0),
-        Some(client) => format!("c{client}"),
-    };
-    format!("{} → {}", name(from), name(to))
 }
 
 /// Whether a reader stops or resumes reading.

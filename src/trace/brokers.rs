@@ -1,6 +1,6 @@
 //! The events of Kafka's brokers as data: the content of messages, the logs of replicas, and the metadata of partitions.
 //!
-//! They stand beside the events of a trace. The protocol's output `broker_event`, a trace of version 5 or 6 and the page of a run all
+//! They stand beside the events of a trace. The protocol's output `broker_event`, a trace and the page of a run all
 //! have them in the same JSON. No property reads them, and a run is the same with and without them.
 
 use serde::{Deserialize, Serialize};

@@ -2,26 +2,28 @@
 //!
 //! A trace is a list of [`Event`]s, ascending by number. Every event but the first ones names its cause, so that a reader
 //! can walk back from a violation to its beginnings ([`timeline`]). A sweep keeps only digests, and runs a failing seed
-//! again to record its trace. `states` has the logs of the nodes beside the events. Most events are stored as sentences.
-//! `phrase` writes and parses them, and reports match on the `typed` events that it gives.
+//! again to record its trace. `states` has the logs of the nodes beside the events.
+//!
+//! Each fact of an event is a variant or a field of the types in [`event`]. Reports match on these, and [`words`] makes the
+//! sentences from them. Only `stored` parses sentences, because the older formats have nothing else.
 
 pub(crate) mod brokers;
 pub(crate) mod codec;
 pub(crate) mod core_log;
+pub(crate) mod event;
 pub(crate) mod packed;
-pub(crate) mod phrase;
 pub(crate) mod recorder;
 pub(crate) mod run_timeline;
 pub(crate) mod states;
+mod stored;
 pub(crate) mod threads;
 pub(crate) mod timeline;
-pub(crate) mod typed;
 pub(crate) mod words;
 
 use crate::history::Operation;
 use crate::raft::note::Note;
-use crate::scenario::fault::Fault;
 use crate::time::Instant;
+use crate::trace::event::{Act, DiskOperation, DownCause, Message, Start, State, Violation};
 
 /// The number of an event within its run; causes are smaller than their effects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,32 +57,28 @@ pub struct Event {
 /// The kinds of events.
 #[derive(Clone, Debug, PartialEq)]
 pub enum EventKind {
-    /// A frame was sent. `what` is its content in a few words: `Fetch@4 98@3` is a Fetch in epoch 4 from offset 98,
-    /// after a record of epoch 3.
-    Sent { to: Place, what: String },
+    /// A frame was sent.
+    Sent { to: Place, message: Message },
     /// A frame arrived; the cause is its `Sent`.
-    Received { from: Place, what: String },
+    Received { from: Place, message: Message },
     /// A frame was lost with its connection.
-    Lost { to: Place, what: String, why: &'static str },
+    Lost { to: Place, message: Message, why: &'static str },
     /// A file operation was carried out.
-    Disk { what: String },
+    Disk(DiskOperation),
     /// A replica emitted a note.
     Note(Note),
     /// A timer was due.
     Tick,
-    /// A fault took effect, or ended.
-    Fault { kind: Option<Fault>, what: String },
+    /// A fault took effect or ended, or the simulator did something else.
+    Fault(Act),
     /// A node started. `incarnation` counts its earlier starts, so it is 0 at the first one.
-    Started { incarnation: u32, what: String },
+    Started { incarnation: u32, start: Start },
     /// A node went down.
-    Down { what: String },
+    Down { cause: DownCause },
     /// An operation was invoked, or ended. `index` is its number in the history.
     Operation { index: usize, operation: Operation },
-    /// Role, epoch and the end of the log, after a change of role: `leader@4 end=7`. A node of another core also has
-    /// such an event for each change of the end. If that core does not report the end, it is left out. The steps of a
-    /// snapshot have this kind, too: `has saved snapshot 120@3, 900 bytes`.
-    // Snapshots, voters and entries are sentences and not variants, because the format of the trace is released.
-    State { what: String },
+    /// The state of a node or a client has changed.
+    State(State),
     /// A property did not hold.
-    Violated { property: &'static str, message: String },
+    Violated(Violation),
 }

@@ -1,11 +1,12 @@
 //! Writes the trace of a run that is recorded.
 //!
-//! Recording never changes a run: it draws nothing and schedules nothing. Descriptions are made only while recording.
+//! Recording never changes a run: it draws nothing and schedules nothing. Events are made only while recording.
 
 use crate::history::operation::Operation;
 use crate::scenario::fault::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
+use crate::trace::event::{Act, Message};
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::{Change, NodeChange, NodeStates};
 use crate::trace::{Event, EventId, EventKind, Place};
@@ -84,10 +85,10 @@ impl Recorder {
         self.states.changes.push(NodeChange { after, node, what });
     }
 
-    /// The text of a message, from the event of its sending; `None` if that event is packed already.
-    pub(crate) fn sent_text(&self, sent: EventId) -> Option<String> {
+    /// A message, from the event of its sending; `None` if that event is packed already.
+    pub(crate) fn sent_message(&self, sent: EventId) -> Option<Message> {
         let row = (sent.0 as usize).checked_sub(self.earlier.as_ref().map_or(0, PackedEvents::count))?;
-        if let EventKind::Sent { what, .. } = &self.events().get(row)?.kind { Some(what.clone()) } else { None }
+        if let EventKind::Sent { message, .. } = &self.events().get(row)?.kind { Some(message.clone()) } else { None }
     }
 
     /// Records a line of a core's own log, behind the last event.
@@ -113,11 +114,9 @@ impl Recorder {
     }
 
     /// Records a fault, or with no kind another act of the simulator, as the cause of the next events.
-    pub(crate) fn fault(&mut self, now: Instant, kind: Option<Fault>, what: impl FnOnce() -> String) {
-        self.begin(now, Place::World, || EventKind::Fault {
-            kind: kind.filter(|kind| kind.is_in_greetings()),
-            what: what(),
-        });
+    pub(crate) fn fault(&mut self, now: Instant, kind: Option<Fault>, act: impl FnOnce() -> Act) {
+        let followed = || kind.filter(|kind| !NOT_FOLLOWED.contains(kind));
+        self.begin(now, Place::World, || EventKind::Fault(Act { kind: followed(), ..act() }));
     }
 }
 
@@ -130,3 +129,6 @@ pub enum Trace {
     /// Every event.
     Recorded,
 }
+
+/// Stories follow each fault that has a kind. The stalls of tasks are too many for that, and a change of an address shows as a restart.
+const NOT_FOLLOWED: [Fault; 3] = [Fault::TaskStall, Fault::Move, Fault::Advertise];

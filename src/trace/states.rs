@@ -1,7 +1,7 @@
 //! The logs and voters of the nodes over time, their lasting faults, and the requests that they repeat at the end of a run.
 //!
-//! [`EventKind`](crate::trace::EventKind) is released and gets no new variant, so these facts stand beside the events. Each change
-//! names the event that it follows. Traces of version 1 have none.
+//! These facts stand beside the events, so that lists and diagrams of events stay short. Each change names the event that it
+//! follows.
 
 use std::fmt;
 use std::time::Duration;

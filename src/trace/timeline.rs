@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use serde::Serialize;
+use serde_json::{Map, Value};
 
 use crate::text::plain;
-use crate::trace::typed::{DiskChange, Kind, TypedEvent};
+use crate::trace::event::DiskChange;
 use crate::trace::{Event, EventKind, Place, words};
 
 /// Columns of a terminal that a timeline fills at most.
@@ -20,16 +21,21 @@ const LINES_MAX: usize = 4;
 /// If the chain of causes is shorter, the latest earlier events of the same places are added. Routine disk operations are
 /// left out. In a trace without a violation, the last event takes its place.
 pub fn last_causes(events: &[Event], count: usize) -> String {
-    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
+    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated(_));
     let Some(last) = events.iter().rposition(is_violation).or(events.len().checked_sub(1)) else {
         return String::new();
     };
-    table(&causes(&TypedEvent::all(events), last, count))
+    table(&causes(events, last, count))
 }
 
 /// One event, one line: `12.345s  n1  note: high watermark 7`.
 pub fn line(event: &Event) -> String {
-    format!("{:<12}  {:<5}  {}", event.at.to_string(), words::place(event.place), plain::line(words::event(event)))
+    format!(
+        "{:<12}  {:<5}  {}",
+        event.at.to_string(),
+        words::place(event.place),
+        plain::line(words::with_fields(event))
+    )
 }
 
 /// A line of `events.jsonl`. The fields that may be absent belong to one kind of event, but for `cause`.
@@ -43,6 +49,9 @@ struct EventLine {
     /// The kind of fault; absent for a step of the scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
     fault: Option<&'static str>,
+    /// The fields of a message that was sent, if it was decoded.
+    #[serde(skip_serializing_if = "Map::is_empty")]
+    fields: Map<String, Value>,
     /// The sender of a message that arrived.
     #[serde(skip_serializing_if = "Option::is_none")]
     from: Option<String>,
@@ -81,13 +90,14 @@ pub fn json_line(event: &Event) -> String {
         ..EventLine::default()
     };
     match &event.kind {
-        EventKind::Sent { to, .. } | EventKind::Lost { to, .. } => line.to = Some(words::place(*to)),
+        EventKind::Sent { to, message } => (line.to, line.fields) = (Some(words::place(*to)), message.fields()),
+        EventKind::Lost { to, .. } => line.to = Some(words::place(*to)),
         EventKind::Received { from, .. } => line.from = Some(words::place(*from)),
         EventKind::Note(note) => line.note = Some(note.name()),
-        EventKind::Fault { kind, .. } => line.fault = kind.map(|kind| kind.name()),
+        EventKind::Fault(act) => line.fault = act.kind.map(|kind| kind.name()),
         EventKind::Started { incarnation, .. } => line.incarnation = Some(*incarnation),
         EventKind::Operation { index, .. } => line.operation = Some(*index),
-        EventKind::Violated { property, .. } => line.property = Some((*property).to_owned()),
+        EventKind::Violated(violation) => line.property = Some(violation.property.to_owned()),
         _ => {}
     }
     serde_json::to_string(&line).expect("invariant: names are keys, and the line is written to a string")
@@ -99,21 +109,21 @@ pub fn kind(kind: &EventKind) -> &'static str {
         EventKind::Sent { .. } => "sent",
         EventKind::Received { .. } => "received",
         EventKind::Lost { .. } => "lost",
-        EventKind::Disk { .. } => "disk",
+        EventKind::Disk(_) => "disk",
         EventKind::Note(_) => "note",
         EventKind::Tick => "tick",
-        EventKind::Fault { .. } => "fault",
+        EventKind::Fault(_) => "fault",
         EventKind::Started { .. } => "started",
         EventKind::Down { .. } => "down",
         EventKind::Operation { .. } => "operation",
-        EventKind::State { .. } => "state",
-        EventKind::Violated { .. } => "violated",
+        EventKind::State(_) => "state",
+        EventKind::Violated(_) => "violated",
     }
 }
 
 /// The rows of the causes of the event `last`, the nearest first, without routine disk operations. A disk operation that is
 /// the direct cause stays, because the violation was found in what it did.
-pub(crate) fn chain(events: &[TypedEvent<'_>], last: usize) -> impl Iterator<Item = usize> {
+pub(crate) fn chain(events: &[Event], last: usize) -> impl Iterator<Item = usize> {
     let cause = move |&row: &usize| {
         let found = events.binary_search_by_key(&events[row].cause?, |event| event.id).ok();
         // An altered trace may name a later event as the cause.
@@ -124,11 +134,11 @@ pub(crate) fn chain(events: &[TypedEvent<'_>], last: usize) -> impl Iterator<Ite
 }
 
 /// Whether an event is a disk operation that does not shorten the log.
-fn is_routine_disk(kind: &Kind<'_>) -> bool {
-    matches!(kind, Kind::Disk { change, .. } if *change != DiskChange::LogShortened)
+fn is_routine_disk(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::Disk(operation) if operation.change() != DiskChange::LogShortened)
 }
 
-fn causes<'e>(events: &[TypedEvent<'e>], last: usize, count: usize) -> Vec<&'e Event> {
+fn causes(events: &[Event], last: usize, count: usize) -> Vec<&Event> {
     let mut chosen: BTreeSet<usize> = chain(events, last).take(count.saturating_sub(1)).chain([last]).collect();
     let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
     for (row, event) in events[..last].iter().enumerate().rev() {
@@ -139,13 +149,13 @@ fn causes<'e>(events: &[TypedEvent<'e>], last: usize, count: usize) -> Vec<&'e E
             chosen.insert(row);
         }
     }
-    chosen.into_iter().map(|row| events[row].stored).collect()
+    chosen.into_iter().map(|row| &events[row]).collect()
 }
 
 /// These events, in one column per node or client.
 pub fn table(events: &[&Event]) -> String {
     // A violation is no column of its own: it is what the others lead to.
-    let is_violation = |event: &&&Event| matches!(event.kind, EventKind::Violated { .. });
+    let is_violation = |event: &&&Event| matches!(event.kind, EventKind::Violated(_));
     let places: BTreeSet<Place> = events.iter().filter(|event| !is_violation(event)).map(|event| event.place).collect();
     let places: Vec<Place> = places.into_iter().collect();
     let width = (WIDTH - TIME_WIDTH) / places.len().max(1);

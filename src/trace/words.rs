@@ -1,17 +1,12 @@
 //! Events in words: one short line for people.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-
 use crate::history::key::{KeyOperation, word};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::value;
 use crate::ids::ReplicaId;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::sort::Sort;
-use crate::time::Instant;
-use crate::trace::{Event, EventKind, Place, phrase};
+use crate::trace::{Event, EventKind, Place};
 
 /// The name of a place: `n1`, `c0`, `world`.
 pub fn place(place: Place) -> String {
@@ -20,6 +15,12 @@ pub fn place(place: Place) -> String {
         Place::Client(client) => format!("c{client}"),
         Place::World => "world".into(),
     }
+}
+
+/// `n0 n2 c1`.
+pub(crate) fn places(places: &[Place]) -> String {
+    let names = Vec::from_iter(places.iter().copied().map(place));
+    if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
 }
 
 /// The node or client with this name.
@@ -34,21 +35,31 @@ pub(crate) fn parse_place(name: &str) -> Option<Place> {
 /// An event in words, without its time and place.
 pub fn event(event: &Event) -> String {
     match &event.kind {
-        EventKind::Sent { to, what } => format!("→ {}  {what}", place(*to)),
-        EventKind::Received { from, what } => format!("← {}  {what}", place(*from)),
-        EventKind::Lost { to, what, why } => format!("✕ {}  {what}: {why}", place(*to)),
-        EventKind::Disk { what } => format!("disk {what}"),
+        EventKind::Sent { to, message } => format!("→ {}  {message}", place(*to)),
+        EventKind::Received { from, message } => format!("← {}  {message}", place(*from)),
+        EventKind::Lost { to, message, why } => format!("✕ {}  {message}: {why}", place(*to)),
+        EventKind::Disk(operation) => format!("disk {operation}"),
         EventKind::Note(noted) => format!("note: {}", note(noted)),
         EventKind::Tick => "tick".into(),
-        EventKind::Fault { what, .. } if phrase::is_drill(what) => format!("test: {what}"),
-        EventKind::Fault { kind: Some(kind), what } => format!("fault {}: {what}", kind.name()),
-        EventKind::Fault { kind: None, what } => format!("script: {what}"),
-        EventKind::Started { incarnation: 0, what } => format!("starts: {what}"),
-        EventKind::Started { incarnation, what } => format!("starts again (restart {incarnation}): {what}"),
-        EventKind::Down { what } => format!("down: {what}"),
+        EventKind::Fault(act) => match act.kind {
+            _ if act.is_drill() => format!("test: {act}"),
+            Some(kind) => format!("fault {}: {act}", kind.name()),
+            None => format!("script: {act}"),
+        },
+        EventKind::Started { incarnation: 0, start } => format!("starts: {start}"),
+        EventKind::Started { incarnation, start } => format!("starts again (restart {incarnation}): {start}"),
+        EventKind::Down { cause } => format!("down: {cause}"),
         EventKind::Operation { index, operation } => numbered(*index, operation),
-        EventKind::State { what } => what.clone(),
-        EventKind::Violated { property, message } => format!("VIOLATED {property}: {message}"),
+        EventKind::State(state) => state.to_string(),
+        EventKind::Violated(violation) => format!("VIOLATED {}: {}", violation.property, violation.message),
+    }
+}
+
+/// The same with the fields of a message that is sent.
+pub(crate) fn with_fields(event: &Event) -> String {
+    match &event.kind {
+        EventKind::Sent { message, .. } => self::event(event) + &message.fields_in_words(),
+        _ => self::event(event),
     }
 }
 
@@ -56,7 +67,8 @@ pub fn event(event: &Event) -> String {
 pub fn what(event: &Event) -> String {
     match &event.kind {
         EventKind::Note(noted) => note(noted),
-        EventKind::Fault { what, .. } | EventKind::Disk { what } => what.clone(),
+        EventKind::Fault(act) => act.to_string(),
+        EventKind::Disk(operation) => operation.to_string(),
         _ => self::event(event),
     }
 }
@@ -143,16 +155,3 @@ pub(crate) fn of_operation(operation: &Operation) -> String {
         }
     }
 }
-
-/// A total and its largest parts: `9 inputs since 2.000s: 7 from n1, 2 from its timer`.
-pub(crate) fn tally(noun: &str, since: Instant, counts: &BTreeMap<String, u64>) -> String {
-    let mut parts = Vec::from_iter(counts);
-    parts.sort_stable_by_key(|(_, count)| Reverse(**count));
-    let shown = parts.iter().take(PARTS_MAX).map(|(name, count)| format!("{count} {name:.100}"));
-    let rest: u64 = parts.iter().skip(PARTS_MAX).map(|(_, count)| **count).sum();
-    let parts = Vec::from_iter(shown.chain((rest > 0).then(|| format!("{rest} others"))));
-    format!("{} {noun} since {}: {}", counts.values().sum::<u64>(), since.rounded(), parts.join(", "))
-}
-
-/// The most parts that a tally names.
-const PARTS_MAX: usize = 4;

@@ -32,7 +32,7 @@ pub const MODULES: &[(&str, &str)] = &[
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history client::quorum_info"),
     ("scenario", "time prng plant history::availability check raft::config client::work client::workload"),
-    ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
+    ("trace", "time log raft::view raft::message raft::note history scenario::fault scenario::text"),
     ("outcome", "time plant history check scenario trace"),
     ("interpreter", "time prng record history client check scenario trace outcome"),
     ("report", "time plant history check scenario trace outcome raft::view raft::note"),
@@ -89,7 +89,7 @@ pub const CRATES: &[(&str, &str)] = &[
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "protocol node client examiner sim/adapter_protocol/gateway"),
+    ("kafka_protocol", "protocol node client examiner sim/adapter_protocol/gateway sim/monitor/contents"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
@@ -102,7 +102,7 @@ pub const CRATES: &[(&str, &str)] = &[
     (
         "serde",
         "report trace/brokers trace/timeline outcome check/facts history_files campaign cli/servers/verifiable_producer sim/adapter_protocol \
-         trace/threads junit adapters/build/junit",
+         trace/event trace/threads junit adapters/build/junit",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages, and the hashes in a page's policy.

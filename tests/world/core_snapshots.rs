@@ -83,7 +83,11 @@ impl Single {
 }
 
 fn has_event(finished: &Finished, words: &str) -> bool {
-    finished.outcome.trace.iter().any(|event| matches!(&event.kind, EventKind::State { what } if what.contains(words)))
+    finished
+        .outcome
+        .trace
+        .iter()
+        .any(|event| matches!(&event.kind, EventKind::State(what) if what.to_string().contains(words)))
 }
 
 #[test]

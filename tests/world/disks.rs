@@ -190,7 +190,7 @@ fn output(words: &str) -> Value {
 
 fn faults(finished: &Finished) -> Vec<String> {
     let fault = |kind: &EventKind| match kind {
-        EventKind::Fault { kind: Some(_), what } => Some(what.clone()),
+        EventKind::Fault(act) if act.kind.is_some() => Some(act.to_string()),
         _ => None,
     };
     finished.outcome.trace.iter().filter_map(|event| fault(&event.kind)).collect()

@@ -43,7 +43,8 @@ fn a_trace_has_each_log_end_that_a_core_tells() {
     scenario.set_core(&toy(""));
     let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
     let trace = run(&scenario.plan(1, "foreign"), options).outcome.trace;
-    let is_of_leader = |event: &&Event| matches!(&event.kind, EventKind::State { what } if what.starts_with("leader@"));
+    let is_of_leader =
+        |event: &&Event| matches!(&event.kind, EventKind::State(what) if what.to_string().starts_with("leader@"));
     assert!(trace.iter().filter(is_of_leader).count() > 20);
 }
 

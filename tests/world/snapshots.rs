@@ -113,7 +113,7 @@ fn replicas_and_clients_below_the_start_go_on() {
     let finished = run(&parse(&text).plan(1, "x"), options);
     assert_eq!(finished.outcome.verdict, Verdict::Passed);
     for words in ["FetchSnapshot v0#", " from byte 128", " bytes 128..256 of "] {
-        let has_words = |event: &Event| matches!(&event.kind, EventKind::Sent { what, .. } if what.contains(words));
+        let has_words = |event: &Event| matches!(&event.kind, EventKind::Sent { message, .. } if message.to_string().contains(words));
         assert!(finished.outcome.trace.iter().any(has_words), "{words}");
     }
     let reads = finished.history.iter().filter(|operation| matches!(operation.ask, Invocation::Read { .. }));

@@ -6,7 +6,7 @@ use std::time::Duration;
 use kraftbed::internal::adapters::run;
 use kraftbed::internal::scenario::Fault;
 use kraftbed::internal::sim::{Finished, RunOptions};
-use kraftbed::internal::trace::{Event, EventKind, Place, Trace};
+use kraftbed::internal::trace::{Act, Deed, Event, EventKind, Place, Trace};
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
 use kraftbed::time::Instant;
@@ -40,9 +40,9 @@ fn syncs(finished: &Finished) -> Vec<(u32, Instant, Duration)> {
     let mut before: BTreeMap<u32, Instant> = BTreeMap::new();
     let mut syncs = Vec::new();
     for event in under_faults(finished) {
-        let (Place::Node(node), EventKind::Disk { what }) = (event.place, &event.kind) else { continue };
+        let (Place::Node(node), EventKind::Disk(what)) = (event.place, &event.kind) else { continue };
         let since = before.insert(node, event.at);
-        if let Some(since) = since.filter(|_| what.starts_with("sync")) {
+        if let Some(since) = since.filter(|_| what.to_string().starts_with("sync")) {
             syncs.push((node, event.at, event.at.since(since)));
         }
     }
@@ -163,8 +163,7 @@ fn the_rest_of_a_cut_is_what_its_pairs_have_not_named() {
     for rest in [r#""rest""#, r#"["rest"]"#] {
         let cut = format!(r#"{{ "at": "4s", "do": {{ "cut": [[0, {rest}]], "lasting": "1s" }} }}"#);
         let finished = run_steps("", &cut);
-        let is_it =
-            |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what == "cut between n0 and n1 n2");
+        let is_it = |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string() == "cut between n0 and n1 n2");
         assert!(under_faults(&finished).any(is_it), "{rest}");
     }
 }
@@ -176,10 +175,12 @@ fn any_draws_no_node_that_is_the_other_end_of_its_pair() {
     let cut = |pair| format!(r#"{{ "after": "500ms", "do": {{ "cut": [{pair}], "lasting": "100ms" }} }}"#);
     let finished = run_steps("", &[pairs; 8].concat().into_iter().map(cut).collect::<Vec<_>>().join(", "));
     let cuts = under_faults(&finished).filter_map(|event| match &event.kind {
-        EventKind::Fault { what, .. } => what.strip_prefix("cut between ")?.split_once(" and "),
+        EventKind::Fault(Act { deed: Deed::CutBetween { is_one_way: false, some, others }, .. }) => {
+            Some((some, others))
+        }
         _ => None,
     });
-    let cuts: Vec<(&str, &str)> = cuts.collect();
+    let cuts = Vec::from_iter(cuts);
     assert!(cuts.len() == 16 && cuts.iter().all(|(one, other)| one != other), "{cuts:?}");
 }
 
@@ -229,7 +230,7 @@ fn every_fault_of_a_step_has_its_size_and_its_end_in_the_trace() {
     let finished = run_steps("", &format!(r#"{{ "at": "4s", "do": [{nodes}, {links}] }}"#));
 
     let told = |event: &Event| match &event.kind {
-        EventKind::Fault { what, .. } => Some(what.clone()),
+        EventKind::Fault(act) => Some(act.to_string()),
         _ => None,
     };
     let told: Vec<String> = finished.outcome.trace.iter().filter_map(told).collect();
@@ -309,7 +310,8 @@ fn a_step_on_the_leader_before_the_first_election_is_no_fault() {
     let finished = run_steps("", &format!(r#"{{ "at": "0s", "do": {actions} }}"#));
     let no_link = |what: &str| format!("{what} between no node and n0 n1 n2: there is no such link");
     for why in ["the step finds no leader", &no_link("cut"), &no_link("jitter")] {
-        let is_told = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.starts_with(why));
+        let is_told =
+            |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().starts_with(why));
         assert!(under_faults(&finished).any(is_told), "{why}");
     }
     assert_eq!(finished.outcome.doses.get(&Fault::Cut), None);
@@ -320,7 +322,8 @@ fn a_step_on_the_leader_before_the_first_election_is_no_fault() {
 fn a_rot_that_does_nothing_says_why() {
     let finished = run_steps("", r#"{ "at": "200ms", "do": [{ "rot": 0 }, { "kill": 1 }, { "rot": 1 }] }"#);
     for why in ["n0 keeps its data: no more durable faults", "n1 keeps its data: it is down"] {
-        let is_told = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.starts_with(why));
+        let is_told =
+            |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().starts_with(why));
         assert!(finished.outcome.trace.iter().any(is_told), "{why}");
     }
 }
@@ -330,9 +333,9 @@ fn a_kill_can_wait_for_a_sync_and_the_node_starts_again_after_a_while() {
     let finished = run_steps("", r#"{ "at": "3s", "do": { "kill": 1, "during": "sync", "lasting": "500ms" } }"#);
     let node: Vec<&Event> = under_faults(&finished).filter(|event| event.place == Place::Node(1)).collect();
     let died = node.iter().position(|event| matches!(event.kind, EventKind::Down { .. })).expect("it died");
-    let disk = |event: &&&Event| matches!(event.kind, EventKind::Disk { .. });
-    let EventKind::Disk { what } = &node[..died].iter().rfind(disk).expect("it wrote").kind else { unreachable!() };
-    assert!(what.starts_with("write"), "{what}");
+    let disk = |event: &&&Event| matches!(event.kind, EventKind::Disk(_));
+    let EventKind::Disk(what) = &node[..died].iter().rfind(disk).expect("it wrote").kind else { unreachable!() };
+    assert!(what.to_string().starts_with("write"), "{what}");
     let started =
         node[died..].iter().find(|event| matches!(event.kind, EventKind::Started { .. })).expect("it started");
     let down = started.at.since(node[died].at);
@@ -345,8 +348,8 @@ fn the_power_can_fail_after_a_kill_and_the_node_then_stays_down() {
     let finished = run_steps("", &format!(r#"{kill}, {{ "at": "3500ms", "do": {{ "crash": 1 }} }}"#));
     let later = under_faults(&finished).filter(|event| event.at >= second(3) && event.place == Place::Node(1));
     let downs = later.filter_map(|event| match &event.kind {
-        EventKind::Down { what } => Some(what.as_str()),
-        EventKind::Started { .. } => Some("started"),
+        EventKind::Down { cause } => Some(cause.to_string()),
+        EventKind::Started { .. } => Some("started".to_owned()),
         _ => None,
     });
     assert_eq!(downs.collect::<Vec<_>>(), ["process ended", "power lost"]);
@@ -407,7 +410,7 @@ fn most_random_deaths_in_recovery_happen() {
     let faults = r#""faults": { "kill_in_recovery": "strong" },"#;
     let finished = run_steps(faults, r#"{ "at": "1s", "do": "heal" }"#);
     let is_announced =
-        |event: &&Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.contains("again while"));
+        |event: &&Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().contains("again while"));
     let announced = under_faults(&finished).filter(is_announced).count() as u64;
     let happened = finished.outcome.doses.get(&Fault::KillInRecovery).copied().unwrap_or_default();
     assert!(announced > 0 && happened * 2 >= announced, "{happened} of {announced}");
@@ -421,7 +424,7 @@ fn a_run_whose_requests_may_take_long_has_its_drill() {
     },"#;
     let finished = run_steps(settings, r#"{ "at": "1s", "do": "heal" }"#);
     let is_drill =
-        |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.ends_with("a quiet cluster"));
+        |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().ends_with("a quiet cluster"));
     assert!(finished.outcome.trace.iter().any(is_drill));
 }
 
@@ -430,7 +433,7 @@ fn the_power_can_fail_in_a_recovery() {
     let steps = r#"{ "at": "3s", "do": [{ "crash": 1, "during": "recovery" }, { "kill": 1, "lasting": "100ms" }] }"#;
     let finished = run_steps("", steps);
     let end = |event: &Event| match &event.kind {
-        EventKind::Down { what } => Some(what.clone()),
+        EventKind::Down { cause } => Some(cause.to_string()),
         _ => None,
     };
     assert_eq!(under_faults(&finished).filter_map(end).collect::<Vec<_>>(), ["process ended", "power lost"]);

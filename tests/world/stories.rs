@@ -8,6 +8,7 @@ use kraftbed::check::Details;
 use kraftbed::internal::report::{Story, story_lines};
 use kraftbed::internal::trace;
 use kraftbed::internal::trace::{Event, Trace, timeline_line};
+use serde_json::Value;
 
 use crate::plants::{play, shipped};
 use crate::program::{Desk, ROOT};
@@ -39,7 +40,32 @@ fn a_wrong_answer_stands_in_its_story_with_its_request() {
     assert!(steps.map(|step| told.find(step).unwrap_or_else(|| panic!("{step}: {told}"))).is_sorted(), "{told}");
 }
 
-/// A story parses the texts of events. If the simulator changes these, new runs lose words that the story adds.
+#[test]
+fn a_wrong_answer_to_a_search_shows_the_time_that_was_asked_for() {
+    let desk = Desk::new("stories/fields");
+    let run = ["run", "dense_clients", "--seed", "2", "--plant", "search_ends_at_batch", "--trace"];
+    let lines = desk.call(&[&run[..], &["--output-format", "json"]].concat()).stdout;
+    let events = Vec::from_iter(lines.lines().map_while(|line| serde_json::from_str::<Value>(line).ok()));
+    assert_eq!(events.len(), desk.read("sim-results/dense_clients/2/events.jsonl").lines().count());
+    let cause = |event: &Value| &events[event["cause"].as_u64().expect("a cause") as usize];
+    let response = cause(cause(events.last().expect("the violation")));
+    let id = response["what"].as_str().and_then(|what| what.rsplit_once('#')).expect("a correlation id").1;
+    let is_request = |event: &&Value| {
+        event["kind"] == "sent"
+            && event["place"] == response["to"]
+            && event["what"].as_str().is_some_and(|what| what.ends_with(id))
+    };
+    let asked = &events.iter().rfind(is_request).expect("the request")["fields"]["timestamp"];
+    let (offset, found) = (&response["fields"]["offset"], &response["fields"]["timestamp"]);
+    assert!(asked.is_i64() && offset.is_u64() && found.is_i64(), "{asked} {response}");
+    let told = desk.call(&run).stdout;
+    let (trace, story) = told.split_once("the events that led to it").expect("a story");
+    for words in [format!("timestamp={asked})"), format!("offset={offset}"), format!("timestamp={found})")] {
+        assert!(trace.contains(&words) && story.contains(&words), "{words}: {story}");
+    }
+}
+
+/// The stored traces are converted from sentences. A new run must give the story all the facts that they give.
 fn is_told_of_a_new_run(name: &str, details: &Details, stored: &str, trace: &[Event]) -> Result<(), String> {
     let (named, quoted) = (shipped(name), String::from_iter(trace.iter().map(timeline_line)));
     let own =

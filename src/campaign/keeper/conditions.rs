@@ -10,13 +10,12 @@ use std::time::Duration;
 use crate::campaign::shrinker::simplifications::{ids, targets_of};
 use crate::raft::{Note, RoleKind};
 use crate::scenario::script::{Condition, LeaderIs, Step, Target, Trigger};
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, Place};
+use crate::trace::{Event, EventKind, Place};
 
 /// The time and the winner of each election of a run.
 pub(super) fn elections(trace: &[Event]) -> Vec<(Duration, u32)> {
-    let election = |event: &Event| match (TypedEvent::of(event).kind, event.place) {
-        (Kind::Note(Note::Became { role: RoleKind::Leader, .. }), Place::Node(node)) => {
+    let election = |event: &Event| match (&event.kind, event.place) {
+        (EventKind::Note(Note::Became { role: RoleKind::Leader, .. }), Place::Node(node)) => {
             Some((Duration::from_nanos(event.at.0), node))
         }
         _ => None,

@@ -20,7 +20,6 @@ use crate::report::result;
 use crate::report::story::mentions::{self, Mentions};
 use crate::text::plain;
 use crate::trace::codec;
-use crate::trace::typed::TypedEvent;
 
 /// Arguments of `report`.
 #[derive(Debug, clap::Args)]
@@ -93,8 +92,8 @@ fn of_subject(folder: &Path, name: &str) -> Result<Vec<String>, String> {
         return Err(wrong(folder, what_it_is(folder)));
     }
     let (events, states) = codec::decode_with_states(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
-    let (trace, log) = (TypedEvent::all(&events), results::log_of(folder));
-    let lines = Mentions::of(mentions::without_kind(name, &states), &trace, &states, &log).in_words(&trace, &log);
+    let log = results::log_of(folder);
+    let lines = Mentions::of(mentions::without_kind(name, &states), &events, &states, &log).in_words(&events, &log);
     if lines.is_empty() {
         let names = String::from_iter(mentions::listed(&states).iter().take(NAMES_SHOWN).map(|it| format!(", {it}")));
         return Err(wrong(folder, format!("no event and no log line has {name:?}; expected a name such as n0{names}")));

@@ -37,9 +37,9 @@ use crate::sim::RunOptions;
 use crate::sim::runner::Played;
 use crate::text::plain::{self, counted};
 use crate::time::Instant;
-use crate::trace::core_log;
+use crate::trace;
 use crate::trace::recorder::Trace;
-use crate::trace::run_timeline;
+use crate::trace::{core_log, run_timeline};
 
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
@@ -71,7 +71,7 @@ pub struct Arguments {
     debug: debug::Arguments,
     #[command(flatten)]
     detail: detail::Arguments,
-    /// Print every event, and the log lines of another core among them.
+    /// Print every event, with the fields of messages and the log lines of another core. In JSON, a line for each event comes first.
     #[arg(long)]
     trace: bool,
     /// Write a JUnit report, too.
@@ -227,6 +227,10 @@ impl JudgedRun<'_> {
         let judged = results::judged_words(self.plan, self.last_outcome());
         let judged = judged.filter(|_| arguments.flags.core.consent.notices.are_wanted());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
+        if arguments.trace {
+            let mut events = self.played.earlier.followed_by(&self.played.finished.outcome.trace);
+            events.try_for_each(|event| say_lines(trace::timeline::json_line(&event)))?;
+        }
         let figures = show::run_figures(&self.played.finished.outcome, &self.plan.expect, &self.replay);
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let timeline =

@@ -27,7 +27,7 @@ use crate::sim::adapter_protocol::core::shown;
 use crate::sim::monitor::coverage::{RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, VoterMark};
 use crate::text::plain;
 use crate::trace::core_log;
-use crate::trace::typed::SnapshotEvent;
+use crate::trace::event::SnapshotEvent;
 
 /// The properties that a core leaves unjudged: a line for all that lack the same, and one for those that cannot apply.
 pub(super) fn unjudged(properties: &[String], shown: Evidence) -> Vec<String> {

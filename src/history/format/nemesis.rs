@@ -77,6 +77,11 @@ impl Nemesis {
 }
 
 impl Fault {
+    /// Its words up to a colon, for a short label; `None` if they have no colon.
+    pub(crate) fn brief(&self) -> Option<&str> {
+        self.words.split_once(": ").map(|(brief, _)| brief)
+    }
+
     fn function(&self) -> &str {
         self.words.split(' ').next().unwrap_or_default()
     }

@@ -79,10 +79,3 @@ pub(crate) fn answer(known: Option<&Endpoint>, frame: &Bytes, asked: &PeerReques
     }
     answers::answer(asked.api, version, frame.slice_ref(fields.rest), epoch, names).ok()
 }
-
-/// The API, version and correlation id of a request frame, in the form `Fetch v17#5`.
-pub fn describe(frame: &[u8]) -> Option<String> {
-    let start = RequestStart::parse(frame).ok()?;
-    let api = Api::find(start.key)?;
-    Some(format!("{api} v{}#{}", start.version, start.correlation))
-}

@@ -27,7 +27,7 @@ use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::server::clock::Clock;
 use crate::time::Instant;
-use crate::trace::phrase::{self, DownCause};
+use crate::trace::event::{Act, DownCause, Start, State};
 use crate::trace::recorder::{Recorder, Trace};
 use crate::trace::run_timeline::EntryKind;
 use crate::trace::{EventId, EventKind, Place};
@@ -109,13 +109,13 @@ impl SharedJournal {
 
 impl Journal {
     /// Records a fault, or with no kind another act of the player.
-    pub fn add_fault(&mut self, kind: Option<Fault>, what: String) -> EventId {
-        self.record(Place::World, EventKind::Fault { kind, what })
+    pub fn add_fault(&mut self, kind: Option<Fault>, act: Act) -> EventId {
+        self.record(Place::World, EventKind::Fault(Act { kind, ..act }))
     }
 
     /// A step has not done all that the scenario asked for.
     pub fn add_miss(&mut self, step: usize, cause: MissCause, why: String) {
-        self.add_fault(None, why.clone());
+        self.add_fault(None, Act::remark([], &why));
         MissedStep { step, cause, why }.add_to(&mut self.missed_steps);
     }
 
@@ -131,11 +131,11 @@ impl Journal {
         if before.is_none() {
             let incarnation = self.starts[node.index()];
             self.starts[node.index()] += 1;
-            self.record(place, EventKind::Started { incarnation, what: phrase::start(status.log_end) });
+            self.record(place, EventKind::Started { incarnation, start: Start::Log { end: status.log_end } });
         }
         if before.is_none_or(|before| (before.role, before.epoch, before.leader) != (role, epoch, leader)) {
             self.record(place, EventKind::Note(Note::Became { role, epoch, leader }));
-            self.record(place, EventKind::State { what: phrase::state(role, epoch, Some(status.log_end)) });
+            self.record(place, EventKind::State(State::Role { role, epoch, log_end: Some(status.log_end) }));
             if role == RoleKind::Leader {
                 self.on_elected(node, epoch);
             }
@@ -156,7 +156,7 @@ impl Journal {
     /// A process has ended, and its last status has arrived.
     pub fn on_down(&mut self, node: HostId) {
         self.seen.statuses[node.index()] = None;
-        self.record(Place::Node(node.0), EventKind::Down { what: DownCause::ProcessEnded.text().to_owned() });
+        self.record(Place::Node(node.0), EventKind::Down { cause: DownCause::ProcessEnded });
     }
 
     /// A node that is down has lost its disk.

@@ -16,7 +16,7 @@ use crate::real_quorum::play::timeline::Lasts;
 use crate::real_quorum::status::Status;
 use crate::real_quorum::torture::RoundError;
 use crate::time::Instant;
-use crate::trace::phrase::NodeFault;
+use crate::trace::event::{Act, Deed};
 
 #[derive(Debug)]
 pub(super) struct Nodes {
@@ -193,7 +193,7 @@ impl Nodes {
     fn resume(&mut self, node: HostId) {
         if self.nodes[node.index()].pause.take().is_some() {
             let now = self.now();
-            self.journal.lock().add_fault(None, NodeFault::PauseEnd.on(node.0));
+            self.journal.lock().add_fault(None, Act::on(node.0, Deed::Continues));
             self.journal.lock().timeline.end(now, Lasts::Paused(node));
             self.members.signal(node.0 as u16, Signal::CONT);
         }

@@ -88,7 +88,7 @@ impl Worker {
                 continue;
             };
             match self.attempt(goal).unwrap_or_else(Attempt::Again) {
-                Attempt::Reached => _ = self.journal.lock().add_fault(None, format!("the operator could {goal}")),
+                Attempt::Reached => _ = self.journal.lock().add_fault(None, goal.remark("could")),
                 Attempt::GivenUp(why) => self.journal.lock().add_miss(step, MissCause::StateOfRun, why),
                 Attempt::Again(answer) => {
                     lock(desk).last_answer = answer;

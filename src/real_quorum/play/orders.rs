@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use crate::ids::Offset;
 use crate::interpreter::HostId;
+use crate::interpreter::acts;
 use crate::interpreter::cluster::{ClusterState, Driver, Process};
 use crate::interpreter::orders::{Between, Goal, Link, Order, connect_only};
 use crate::interpreter::progress::Progress;
-use crate::interpreter::words::{cut_in_words, groups_in_words, impairment_in_words, named, size};
+use crate::interpreter::words::{groups_in_words, named, size};
 use crate::outcome::missed::MissCause;
 use crate::raft::view::RoleKind;
 use crate::real_quorum::links::{FaultId, LinkFault};
@@ -20,7 +21,7 @@ use crate::scenario::script::Action;
 use crate::scenario::script::impairment::Impairment;
 use crate::time::Instant;
 use crate::trace::EventId;
-use crate::trace::phrase::NodeFault;
+use crate::trace::event::{Act, Deed};
 use crate::trace::run_timeline::Reach;
 use crate::trace::states::{Course, NodeSet};
 
@@ -134,16 +135,16 @@ impl Driver for Player<'_> {
             Order::CutLasts { lasting, .. } => self.close_fault(None, lasting),
             Order::ConnectOnly { groups, lasting } => self.connect_only(&groups, lasting),
             Order::ImpairLinks { impairment, all } => self.impair_links(impairment, &all),
-            Order::Heal { hosts: None } => self.heal(("all".to_owned(), "all links healed".to_owned()), |_| true),
+            Order::Heal { hosts: None } => self.heal(("all".to_owned(), acts::heal(None, self.node_count())), |_| true),
             Order::Heal { hosts: Some(hosts) } => {
-                let words = (self.named(&hosts), format!("all links of {} healed", self.named(&hosts)));
+                let words = (self.named(&hosts), acts::heal(Some(&hosts), self.node_count()));
                 self.heal(words, |(from, to)| hosts.contains(&from) || hosts.contains(&to));
             }
             Order::HealLinks { groups } => {
                 let [some, others] = &groups;
-                let sentence = format!("links between {} and {} healed", self.named(some), self.named(others));
+                let act = acts::heal_between(&groups, self.node_count());
                 let leads = |from, to| some.contains(&from) && others.contains(&to);
-                let words = (groups_in_words(&groups, self.node_count()), sentence);
+                let words = (groups_in_words(&groups, self.node_count()), act);
                 self.heal(words, |(from, to)| leads(from, to) || leads(to, from));
             }
             Order::ChangeVoters { goal, .. } => self.give_goal(goal),
@@ -201,7 +202,7 @@ impl Player<'_> {
                     self.nodes.kill(node, lasting);
                 }
                 Action::Kill(_) => {
-                    self.add_fault(Fault::Kill, format!("{name} killed"));
+                    self.add_fault(Fault::Kill, Act::on(node.0, Deed::Killed { between: None }));
                     self.add_act("kill", name, Some(Lasts::Down(node)));
                     self.nodes.kill(node, lasting);
                 }
@@ -209,7 +210,7 @@ impl Player<'_> {
                     self.miss(MissCause::StateOfRun, format!("{name} does not stop: it is paused"));
                 }
                 Action::Shutdown { within, .. } => {
-                    self.add_fault(Fault::Shutdown, format!("{name} is asked to stop"));
+                    self.add_fault(Fault::Shutdown, Act::on(node.0, Deed::AskedToStop));
                     self.add_act("shutdown", name, Some(Lasts::Down(node)));
                     self.nodes.shut_down(node, within, lasting);
                 }
@@ -217,7 +218,7 @@ impl Player<'_> {
                     self.miss(MissCause::StateOfRun, format!("{name} is not paused: it is down"));
                 }
                 Action::Pause { lasting, .. } => {
-                    let event = self.add_fault(Fault::Pause, NodeFault::Pause.on(node.0));
+                    let event = self.add_fault(Fault::Pause, Act::on(node.0, Deed::Paused { lasting: None }));
                     self.add_act("pause", name, Some(Lasts::Paused(node)));
                     self.add_course(event, node, None, Lasts::Paused(node));
                     self.nodes.pause(node, lasting);
@@ -239,7 +240,7 @@ impl Player<'_> {
             self.miss(MissCause::StateOfRun, format!("n{} keeps its disk: {why}", node.0));
             return Ok(());
         }
-        self.add_fault(Fault::Wipe, NodeFault::DiskLoss.on(node.0));
+        self.add_fault(Fault::Wipe, Act::on(node.0, Deed::LosesDisk));
         self.add_act("wipe", self.named(&[node]), Some(Lasts::Down(node)));
         self.log_starts[node.index()] = Offset::ZERO;
         self.nodes.wipe(node, WIPE_DOWNTIME)
@@ -247,7 +248,7 @@ impl Player<'_> {
 
     fn give_goal(&mut self, goal: Goal) {
         self.add_act("ask the operator to", goal.to_string(), None);
-        self.journal.lock().add_fault(None, format!("the operator wants to {goal}"));
+        self.journal.lock().add_fault(None, goal.remark("wants to"));
         let operator = self.operator.as_ref().expect("invariant: a plan with such a step may change its voters");
         operator.add_goal(self.progress.present_step(), goal);
     }
@@ -262,7 +263,7 @@ impl Player<'_> {
             let is_due = fault.until.is_some_and(|until| until <= now);
             if self.links.has(|it| it.id == fault.id) && is_due {
                 let what = fault.impairment.map_or("the cut", Fault::name);
-                self.journal.lock().add_fault(None, format!("{what} ends, because its time is over"));
+                self.journal.lock().add_fault(None, Act::remark([], format!("{what} ends, because its time is over")));
                 self.links.heal(|it| it.id == fault.id);
             }
             fault.has_ended = !self.links.has(|it| it.id == fault.id);
@@ -279,14 +280,14 @@ impl Player<'_> {
             Fault::CutOneWay => format!("{these} → {those}"),
             _ => format!("{these} | {those}"),
         };
-        let event = self.add_fault(kind, cut_in_words(kind, groups, self.node_count()));
+        let event = self.add_fault(kind, acts::cut(kind, groups, self.node_count()));
         self.begin_link_fault((kind.name(), object), event, links, None);
     }
 
     fn connect_only(&mut self, groups: &[Vec<HostId>], lasting: Option<Duration>) {
         let (hosts, links) = connect_only(groups, self.node_count(), self.client_count());
         let (object, id) = (groups_in_words(groups, self.node_count()), self.next_fault_id());
-        let event = self.add_fault(Fault::Cut, format!("connected are only {object}"));
+        let event = self.add_fault(Fault::Cut, acts::connect_only(groups, self.node_count()));
         // The new cuts begin first, so that no bytes slip through a link that stays cut.
         self.begin_link_fault(("connect_only", object), event, &links, None);
         let is_among_hosts = |(from, to): Link| hosts.contains(&from) && hosts.contains(&to);
@@ -298,9 +299,10 @@ impl Player<'_> {
         if !self.plan.is_distance(&impairment) {
             self.journal.lock().course.on_fault(self.clock.monotonic());
         }
-        for Between { groups: [some, others], links } in all {
+        for Between { groups: groups @ [some, others], links } in all {
+            let impaired = acts::impair(&impairment, groups, self.node_count());
             let ends = format!("{} and {}", self.named(some), self.named(others));
-            let event = self.journal.lock().add_fault(Some(impairment.kind), impairment_in_words(&impairment, &ends));
+            let event = self.journal.lock().add_fault(Some(impairment.kind), impaired);
             let directions = Vec::from_iter(links.iter().flat_map(|&(one, other)| [(one, other), (other, one)]));
             let act = (impairment.kind.name(), format!("between {ends}{}", size(&impairment)));
             self.begin_link_fault(act, event, &directions, Some(impairment));
@@ -334,8 +336,8 @@ impl Player<'_> {
         self.link_faults.push(LastingFault { id, step, impairment, until, has_ended: false });
     }
 
-    fn heal(&mut self, (object, sentence): (String, String), is_healed: impl Fn(Link) -> bool) {
-        self.journal.lock().add_fault(None, sentence);
+    fn heal(&mut self, (object, act): (String, Act), is_healed: impl Fn(Link) -> bool) {
+        self.journal.lock().add_fault(None, act);
         self.add_act("heal", object, None);
         self.links.heal(|fault| is_healed(fault.link));
     }
@@ -347,11 +349,11 @@ impl Player<'_> {
 
 /// The journal.
 impl Player<'_> {
-    fn add_fault(&mut self, kind: Fault, sentence: String) -> EventId {
+    fn add_fault(&mut self, kind: Fault, act: Act) -> EventId {
         *self.fault_counts.entry(kind).or_default() += 1;
         let mut journal = self.journal.lock();
         journal.course.on_fault(self.clock.monotonic());
-        journal.add_fault(Some(kind), sentence)
+        journal.add_fault(Some(kind), act)
     }
 
     fn add_act(&self, verb: &'static str, object: String, lasts: Option<Lasts>) {

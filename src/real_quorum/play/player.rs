@@ -33,6 +33,7 @@ use crate::scenario::drawn::Plan;
 use crate::server::clock::Clock;
 use crate::server::data::storage::random_uuid;
 use crate::time::Instant;
+use crate::trace::event::Act;
 use crate::trace::run_timeline::EntryKind;
 
 /// A run under way. The fields end in their order: the threads, the processes, the relays, and then the ports and the folder.
@@ -221,7 +222,7 @@ impl<'p> Player<'p> {
         let is_open_cut = |fault: &LastingFault| !fault.has_ended && fault.impairment.is_none();
         let has_endless_fault = self.nodes.all().any(is_stopped) || self.link_faults.iter().any(is_open_cut);
         let (now, hits, mut journal) = (self.now(), self.links.hits(), self.journal.lock());
-        journal.add_fault(None, "the faults are over".to_owned());
+        journal.add_fault(None, Act::remark([], "the faults are over"));
         journal.timeline.add(now, EntryKind::EndOfFaults);
         if let Some(limits) = self.plan.expect.leader_changes {
             let found = journal.leaders.unexpected_changes(limits, journal.first_commit.unwrap_or_default());

@@ -19,6 +19,7 @@ use crate::interpreter::cluster::{ClusterState, Process};
 use crate::interpreter::demands::{outage_over, outage_unjudged};
 use crate::log::FileName;
 use crate::os::walk::{self, Links};
+use crate::outcome::event;
 use crate::outcome::{Outcome, Verdict};
 use crate::real_quorum::logs;
 use crate::real_quorum::members::SystemError;
@@ -31,9 +32,9 @@ use crate::record::Batches;
 use crate::scenario::drawn::Plan;
 use crate::text::plain::rounded;
 use crate::time::Instant;
+use crate::trace::Place;
 use crate::trace::run_timeline::add_outages;
 use crate::trace::states::NodeStates;
-use crate::trace::{EventKind, Place};
 
 /// The reason why a cluster is not quiet.
 enum Unrest {
@@ -217,8 +218,8 @@ fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
     };
     if let Verdict::Violated(violation) = &verdict {
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
-        let (now, property, message) = (journal.now(), violation.property, violation.message.clone());
-        journal.recorder.record(now, place, || EventKind::Violated { property, message });
+        let now = journal.now();
+        journal.recorder.record(now, place, || event::of_violation(violation));
     }
     let (availability, mut timeline) = (journal.availability(at), std::mem::take(&mut journal.timeline));
     availability.iter().for_each(|measured| add_outages(&mut timeline.entries, measured));

@@ -22,9 +22,9 @@ use crate::history::operation::offset_in_file;
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::value;
 use crate::report::export::processes::{OperationEvent, OperationStep, Processes, has_model, is_write_in_doubt};
-use crate::trace::typed::{Fault, Kind, TypedEvent};
+use crate::trace::{Event, EventKind};
 
-pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
+pub(super) fn write(events: &[Event]) -> String {
     let mut lines = Lines::default();
     lines.add(0, ":type :info, :process :nemesis, :f :kraftbed-history, :value 1");
     let mut processes = Processes::of(events);
@@ -36,11 +36,11 @@ pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
                     refuted.iter().for_each(|told| lines.add(event.at.0, told));
                 }
             }
-            (Kind::Fault(Fault { kind, text: what, .. }), None) => {
-                let f = kind.map_or("script".to_owned(), |kind| kind.name().replace('_', "-"));
+            (EventKind::Fault(act), None) => {
+                let f = act.kind.map_or("script".to_owned(), |kind| kind.name().replace('_', "-"));
                 lines.add(
                     event.at.0,
-                    &format!(":type :info, :process :nemesis, :f :{f}, :value {}", text(&what.to_string())),
+                    &format!(":type :info, :process :nemesis, :f :{f}, :value {}", text(&act.to_string())),
                 );
             }
             _ => {}

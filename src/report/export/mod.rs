@@ -17,7 +17,6 @@ pub(crate) mod shiviz;
 
 use crate::trace::Event;
 use crate::trace::core_log::LogLine;
-use crate::trace::typed::TypedEvent;
 
 /// A format of another tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +62,6 @@ impl Target {
 
     /// The same with the log lines of its cores.
     pub(crate) fn export_run(self, events: &[Event], log: &[LogLine]) -> String {
-        let events = &TypedEvent::all(events);
         match self {
             Target::Perfetto => perfetto::write(events, log),
             Target::Shiviz => shiviz::write(events),

@@ -21,14 +21,13 @@ use crate::report::tracks::{self, Field};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, EventId, Place, words};
+use crate::trace::{Event, EventId, EventKind, Place, timeline, words};
 
 /// The same, with a track for the log lines of each node that has any.
-pub(super) fn write(events: &[TypedEvent<'_>], log: &[LogLine]) -> String {
+pub(super) fn write(events: &[Event], log: &[LogLine]) -> String {
     let mut processes = Processes::of(events);
     let mut tracks = Tracks::default();
-    for arrival in events.iter().filter(|event| matches!(event.kind, Kind::Received { .. })) {
+    for arrival in events.iter().filter(|event| matches!(event.kind, EventKind::Received { .. })) {
         arrival.cause.into_iter().for_each(|sent| tracks.arrivals.entry(sent).or_default().push(arrival.id));
     }
     tracks.name_all(events);
@@ -114,7 +113,7 @@ struct Tracks {
 }
 
 impl Tracks {
-    fn name_all(&mut self, events: &[TypedEvent<'_>]) {
+    fn name_all(&mut self, events: &[Event]) {
         let mut places: Vec<Place> = events.iter().map(|event| event.place).collect();
         places.sort_stable();
         places.dedup();
@@ -128,16 +127,16 @@ impl Tracks {
         }
     }
 
-    fn add(&mut self, event: &TypedEvent<'_>, processes: &mut Processes) {
+    fn add(&mut self, event: &Event, processes: &mut Processes) {
         let what = words::event(event);
         match &event.kind {
-            Kind::State { state, .. } if state.is_notable() => _ = self.moment(event, DISK, &what),
+            EventKind::State(state) if state.is_notable() => _ = self.moment(event, DISK, &what),
             // `add_counters` shows the states of nodes.
-            Kind::Tick | Kind::State { .. } => {}
-            Kind::Sent { .. } if !self.arrivals.contains_key(&event.id) => {
+            EventKind::Tick | EventKind::State(_) => {}
+            EventKind::Sent { .. } if !self.arrivals.contains_key(&event.id) => {
                 self.moment(event, NETWORK, &format!("{what}  (did not arrive)"));
             }
-            Kind::Sent { to, .. } => {
+            EventKind::Sent { to, .. } => {
                 let at = self.moment(event, NETWORK, &what);
                 for arrival in self.arrivals.remove(&event.id).unwrap_or_default() {
                     self.arrows.insert(arrival, at);
@@ -145,7 +144,7 @@ impl Tracks {
                 }
                 self.begin(event, ("message", event.id.0), &format!("→ {}", words::place(*to)));
             }
-            Kind::Received { .. } => {
+            EventKind::Received { .. } => {
                 let sent_at = self.arrows.remove(&event.id);
                 let earliest = sent_at.map_or(event.at, |sent_at| event.at.max(Instant(sent_at.0 + APART_NANOSECONDS)));
                 let at = self.slice(event.place, NETWORK, earliest, &what);
@@ -155,21 +154,21 @@ impl Tracks {
                     self.end(event.at, ("message", sent), None);
                 }
             }
-            Kind::Lost { .. } => _ = self.moment(event, NETWORK, &what),
-            Kind::Disk { .. } => _ = self.moment(event, DISK, &what),
-            Kind::Fault(_) | Kind::Violated(_) => {
-                let scope = More { s: Some("g"), cat: Some(event.kind_name()), ..More::default() };
+            EventKind::Lost { .. } => _ = self.moment(event, NETWORK, &what),
+            EventKind::Disk(_) => _ = self.moment(event, DISK, &what),
+            EventKind::Fault(_) | EventKind::Violated(_) => {
+                let scope = More { s: Some("g"), cat: Some(timeline::kind(&event.kind)), ..More::default() };
                 self.raw(event.place, 0, "i", event.at, &what, scope);
             }
-            Kind::Note(note) => {
+            EventKind::Note(note) => {
                 self.moment(event, ROLE, &what);
                 if let Note::Became { role, epoch, .. } = note {
                     self.role(event, format!("{} of epoch {epoch}", role.name()));
                 }
             }
-            Kind::Started { .. } => self.role(event, "starting".to_owned()),
-            Kind::Down { .. } => self.role(event, what),
-            Kind::Operation { index, .. } => {
+            EventKind::Started { .. } => self.role(event, "starting".to_owned()),
+            EventKind::Down { .. } => self.role(event, what),
+            EventKind::Operation { index, .. } => {
                 let moment = processes.follow(event).map(|step| step.moment);
                 let id = ("operation", *index as u64);
                 match moment {
@@ -224,7 +223,7 @@ impl Tracks {
     }
 
     /// The counters of each node, as far as the trace shows them.
-    fn add_counters(&mut self, events: &[TypedEvent<'_>]) {
+    fn add_counters(&mut self, events: &[Event]) {
         for (node, fields) in tracks::of(events) {
             for (field, name) in COUNTERS {
                 for &(row, value) in fields.get(&field).into_iter().flatten() {

@@ -25,10 +25,9 @@ use crate::raft::view::RoleKind;
 use crate::report::export::processes::{OperationEvent, Processes, has_model};
 use crate::report::schema::compact;
 use crate::time::Instant;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Place, words};
+use crate::trace::{Event, EventKind, Place, words};
 
-pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
+pub(super) fn write(events: &[Event]) -> String {
     let end = events.last().map_or(Instant::ZERO, |event| event.at);
     format!(
         "{{\"version\":1,\"unit\":\"ns\",\"events\":[{}],\"annotations\":[{}]}}\n",
@@ -99,7 +98,7 @@ fn lines(items: &[impl Serialize]) -> String {
     if lines.is_empty() { String::new() } else { format!("\n{}\n", lines.join(",\n")) }
 }
 
-fn calls_and_returns<'e>(events: &'e [TypedEvent<'_>], end: Instant) -> Vec<Line<'e>> {
+fn calls_and_returns<'e>(events: &'e [Event], end: Instant) -> Vec<Line<'e>> {
     let failed: BTreeSet<usize> = events.iter().filter_map(failed).collect();
     let mut processes = Processes::of(events);
     let mut out = Vec::new();
@@ -128,9 +127,9 @@ fn calls_and_returns<'e>(events: &'e [TypedEvent<'_>], end: Instant) -> Vec<Line
 }
 
 /// The number of an operation that did not happen, where an event says so.
-fn failed(event: &TypedEvent<'_>) -> Option<usize> {
+fn failed(event: &Event) -> Option<usize> {
     match &event.kind {
-        Kind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(*index),
+        EventKind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(*index),
         _ => None,
     }
 }
@@ -176,20 +175,20 @@ fn names(values: &[u64]) -> Vec<String> {
 }
 
 /// Faults as moments; leaderships, and times at which a node was down, as spans.
-fn annotations(events: &[TypedEvent<'_>], end: Instant) -> Vec<Annotation> {
+fn annotations(events: &[Event], end: Instant) -> Vec<Annotation> {
     let mut out = Vec::new();
     let mut spans: BTreeMap<Place, (Instant, String)> = BTreeMap::new();
     for event in events {
         let begun = match &event.kind {
-            Kind::Fault(_) => {
+            EventKind::Fault(_) => {
                 out.push(annotation("faults", event.at, event.at, &words::event(event)));
                 continue;
             }
-            Kind::Note(Note::Became { role, epoch, .. }) => {
+            EventKind::Note(Note::Became { role, epoch, .. }) => {
                 (*role == RoleKind::Leader).then(|| format!("leader of epoch {epoch}"))
             }
-            Kind::Down { .. } => Some(words::event(event)),
-            Kind::Started { .. } => None,
+            EventKind::Down { .. } => Some(words::event(event)),
+            EventKind::Started { .. } => None,
             _ => continue,
         };
         if let Some((since, what)) = spans.remove(&event.place) {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::ClientId;
 use crate::history::operation::{Invocation, Operation, Outcome};
-use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, EventKind};
 
 /// The kind of an operation's event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,10 +42,10 @@ pub struct Processes {
 
 impl Processes {
     /// Processes for the clients of a trace, the first of each having the client's number.
-    pub(crate) fn of(events: &[TypedEvent<'_>]) -> Processes {
+    pub(crate) fn of(events: &[Event]) -> Processes {
         let mut processes = Processes::default();
         for event in events {
-            if let Kind::Operation { operation, .. } = &event.kind {
+            if let EventKind::Operation { operation, .. } = &event.kind {
                 let client = operation.client;
                 processes.idle.entry(client).or_default().insert(client.0 as usize);
                 processes.next = processes.next.max(client.0 as usize + 1);
@@ -55,8 +55,8 @@ impl Processes {
     }
 
     /// The step of an operation that an event stands for, if any. Events must be given in their order.
-    pub(crate) fn follow<'a>(&mut self, event: &'a TypedEvent<'_>) -> Option<OperationStep<'a>> {
-        let Kind::Operation { index, ref operation } = event.kind else { return None };
+    pub(crate) fn follow<'a>(&mut self, event: &'a Event) -> Option<OperationStep<'a>> {
+        let EventKind::Operation { index, ref operation } = event.kind else { return None };
         let idle = self.idle.entry(operation.client).or_default();
         if let Some(process) = self.busy.remove(&index) {
             if operation.outcome != Outcome::Open && !is_write_in_doubt(operation) {
@@ -85,8 +85,8 @@ impl Processes {
 }
 
 /// Whether another checker can have a model of this event. It has none of an author's operations.
-pub(super) fn has_model(event: &&TypedEvent<'_>) -> bool {
-    !matches!(&event.kind, Kind::Operation { operation, .. } if matches!(operation.ask, Invocation::Authored { .. }))
+pub(super) fn has_model(event: &&Event) -> bool {
+    !matches!(&event.kind, EventKind::Operation { operation, .. } if matches!(operation.ask, Invocation::Authored { .. }))
 }
 
 /// Whether it is a write to a key with an impossible answer. It may still happen, as one without an answer.

@@ -18,18 +18,17 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{EventId, Place, words};
+use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// A vector clock.
 type Clock = BTreeMap<Place, u64>;
 
-pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
-    let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));
+pub(super) fn write(events: &[Event]) -> String {
+    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated(_));
     let end = events.iter().rposition(is_violation).map_or(events.len(), |last| last + 1);
-    let is_hidden = |kind: &Kind<'_>| match kind {
-        Kind::State { state, .. } => !state.is_notable(),
-        other => *other == Kind::Tick,
+    let is_hidden = |kind: &EventKind| match kind {
+        EventKind::State(state) => !state.is_notable(),
+        other => *other == EventKind::Tick,
     };
     let shown: Vec<_> = events[..end].iter().filter(|event| !is_hidden(&event.kind)).collect();
     let cut = shown.len().saturating_sub(EVENTS_MAX);

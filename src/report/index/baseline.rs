@@ -32,6 +32,7 @@ use crate::report::schema::baseline::{
 };
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::sweep::KnownFinding;
+use crate::report::stored;
 use crate::text::plain::counted;
 
 /// The failures of an earlier sweep.
@@ -399,7 +400,7 @@ fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs
 }
 
 fn without_origin(failure: &RunFailure) -> Option<RunFailure> {
-    Some(RunFailure { details: Some(failure.details.as_ref()?.without_origin()?), ..failure.clone() })
+    Some(RunFailure { details: Some(stored::without_origin(failure.details.as_ref()?)?), ..failure.clone() })
 }
 
 /// The facts that tell the code path.

@@ -21,12 +21,12 @@ use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
-use crate::report::older::signature_of;
 use crate::report::schema::read::{Misfit, read as read_as};
 use crate::report::schema::sweep::{
     FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile, SweepIndex,
 };
 use crate::report::schema::{Hexadecimal, details_of, facts_of, kind_of};
+use crate::report::stored;
 
 /// The version of the schema.
 pub const VERSION: u64 = 1;
@@ -335,10 +335,10 @@ fn verdict_due(trouble: Option<&RunFailure>) -> Exit {
 /// Whether this version or an earlier one gives a failure the signature that it has.
 fn has_own_signature(trouble: &RunFailure) -> bool {
     let Some(property) = &trouble.property else { return trouble.signature.is_none() };
-    trouble.signature.as_ref().is_some_and(|stored| match &trouble.details {
-        Some(details) => [details.signature(property), details.signature_by_check(property)].contains(stored),
-        None => *stored == signature_of(property, &trouble.message),
-    })
+    let Some(signature) = &trouble.signature else { return false };
+    let details = trouble.details.as_ref();
+    details.is_some_and(|details| details.signature(property) == *signature)
+        || stored::is_earlier_signature(signature, property, details, &trouble.message)
 }
 
 fn misfit(place: String, found: &impl Serialize, expected: &str) -> Misfit {

@@ -8,6 +8,7 @@ use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::index::{Index, RunFailure};
 use crate::report::schema::flags::RunFlags;
+use crate::report::stored;
 use crate::scenario::kept::{Kept, RUNS_WITHOUT_PROMISE};
 use crate::text::plain::{self, counted};
 
@@ -85,9 +86,8 @@ impl Measurement {
         };
         let runs = index.runs.iter().filter(|run| run.scenario == scenario);
         let signatures = Vec::from_iter(runs.clone().filter_map(|run| run.trouble.as_ref()?.signature.as_ref()));
-        // An earlier release has kept the signature without the origin of the failure.
         let older = |failure: &RunFailure| {
-            Some(failure.details.as_ref()?.without_origin()?.signature(failure.property.as_ref()?))
+            Some(stored::without_origin(failure.details.as_ref()?)?.signature(failure.property.as_ref()?))
         };
         let is_as_older =
             runs.clone().any(|run| run.trouble.as_deref().and_then(older).as_ref() == Some(&self.failure));

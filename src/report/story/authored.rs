@@ -5,15 +5,15 @@ use crate::report::story::brokers::{Focus, history};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, excerpt, faults};
 use crate::sort::Sort;
-use crate::trace::typed::{Kind, State};
-use crate::trace::{Place, words};
+use crate::trace::event::State;
+use crate::trace::{EventKind, Place, words};
 
 /// Empty unless the violation names story events.
 pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let named = details.facts.numbers("story");
     let event = |row: usize| match &past.trace[row].kind {
-        Kind::State { state: State::StoryEvent { number }, text } if named.contains(number) => {
-            Some(Moment::essential(row, excerpt::brief(text.without_number())))
+        EventKind::State(State::StoryEvent { number, words }) if named.contains(number) => {
+            Some(Moment::essential(row, excerpt::brief(words)))
         }
         _ => None,
     };
@@ -22,10 +22,10 @@ pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let is_in_story = |place: &Place| events.iter().any(|event| past.trace[event.row].place == *place);
     let (mut near, mut far) = (Vec::new(), Vec::new());
     for (row, event) in past.trace.iter().enumerate().take(last.row).skip(first.row) {
-        if let Kind::Fault(fault) = &event.kind
+        if let EventKind::Fault(fault) = &event.kind
             && fault.kind.is_some()
         {
-            let list = if fault.places.iter().any(is_in_story) { &mut near } else { &mut far };
+            let list = if fault.places().iter().any(is_in_story) { &mut near } else { &mut far };
             list.push(Moment::new(Weight::Helpful, row, words::what(event)));
         }
     }

@@ -7,8 +7,8 @@ use crate::report::story::past::Past;
 use crate::report::story::tail::KeptTail;
 use crate::report::story::{Story, brokers};
 use crate::trace::brokers::BrokerEventKind;
-use crate::trace::typed::{Kind, State};
-use crate::trace::{Place, words};
+use crate::trace::event::State;
+use crate::trace::{EventKind, Place, words};
 
 /// Describes a known defect of a core, by its name.
 pub(crate) type DefectLookup<'a> = &'a dyn Fn(&str) -> Option<String>;
@@ -39,7 +39,7 @@ pub(super) fn of_tail(past: &Past<'_>, details: &Details) -> Option<(String, usi
 pub(crate) fn names(past: &Past<'_>, story: &Story) -> Option<String> {
     let events = story.moments.iter().map(|moment| &past.trace[moment.row]);
     let machines = BTreeSet::from_iter(events.filter_map(|event| match (&event.kind, event.place) {
-        (Kind::State { state: State::TopicEvent { .. }, .. }, Place::Client(_)) => Some(event.place),
+        (EventKind::State(State::TopicEvent { .. }), Place::Client(_)) => Some(event.place),
         _ => None,
     }));
     let has_brokers = past.states.brokers.iter().any(|it| matches!(it.what.kind, BrokerEventKind::Appended { .. }));

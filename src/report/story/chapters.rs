@@ -6,8 +6,8 @@ use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::{OF_TIGHT_BOUNDS, Subject};
 use crate::report::story::{Moment, Weight};
 use crate::report::story::{clients, elections, records, repeats};
-use crate::trace::typed::{DiskChange, Kind, SnapshotEvent, State};
-use crate::trace::{Place, words};
+use crate::trace::event::{DiskChange, SnapshotEvent, State};
+use crate::trace::{EventKind, Place, words};
 
 /// The moments of a subject.
 pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
@@ -50,14 +50,14 @@ pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
         return told;
     };
     let own = || (input..past.last()).rev().filter(|&row| past.trace[row].place == violation.place);
-    let is_sent = |row: &usize| matches!(past.trace[*row].kind, Kind::Sent { to: Place::Node(_), .. });
+    let is_sent = |row: &usize| matches!(past.trace[*row].kind, EventKind::Sent { to: Place::Node(_), .. });
     let sent = Vec::from_iter(own().filter(is_sent));
     let is_shown = |row: &usize| match &past.trace[*row].kind {
         // An operation of the disk that only releases messages is routine.
-        Kind::Disk { .. } => *row == input && sent.is_empty(),
-        Kind::Tick | Kind::Started { .. } => *row == input,
+        EventKind::Disk(_) => *row == input && sent.is_empty(),
+        EventKind::Tick | EventKind::Started { .. } => *row == input,
         // The trace does not say which of several messages was judged.
-        kind => matches!(kind, Kind::Note(_)) || sent == [*row],
+        kind => matches!(kind, EventKind::Note(_)) || sent == [*row],
     };
     let rows = own().filter(is_shown).take(STEP_EVENTS_MAX);
     told.extend(rows.map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))));
@@ -70,9 +70,9 @@ pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
     let is_change = |row: &usize| {
         let event = &past.trace[*row];
         let is_routine = match &event.kind {
-            Kind::Note(note) => matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
-            Kind::State { state, .. } => !matches!(state, State::Snapshot(..) | State::Leads),
-            kind => !matches!(kind, Kind::Started { .. } | Kind::Down { .. }),
+            EventKind::Note(note) => matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
+            EventKind::State(state) => !matches!(state, State::Snapshot { .. } | State::Leads { partition: None }),
+            kind => !matches!(kind, EventKind::Started { .. } | EventKind::Down { .. }),
         };
         !is_routine && (event.place == accused || !matches!(accused, Place::Node(_)))
     };
@@ -88,20 +88,20 @@ pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
 pub(super) fn in_words(past: &Past<'_>, row: usize) -> String {
     let event = &past.trace[row];
     match (&event.kind, event.place) {
-        (Kind::Sent { to, message }, _) => {
+        (EventKind::Sent { to, message }, _) => {
             format!("sends {}: {}", words::place(*to), message.without_correlation())
         }
-        (Kind::Started { text, .. }, place) => {
+        (EventKind::Started { start, .. }, place) => {
             let end = past.trace[..row].iter().rev().find_map(|earlier| match &earlier.kind {
-                Kind::Down { text, .. } if earlier.place == place => Some(text),
+                EventKind::Down { cause } if earlier.place == place => Some(cause),
                 _ => None,
             });
-            end.map_or_else(|| words::what(event), |end| format!("starts again ({end}): {text}"))
+            end.map_or_else(|| words::what(event), |end| format!("starts again ({end}): {start}"))
         }
-        (Kind::Tick, _) => "its timer fires".to_owned(),
-        (Kind::Disk { text, .. }, Place::Node(node)) => {
+        (EventKind::Tick, _) => "its timer fires".to_owned(),
+        (EventKind::Disk(operation), Place::Node(node)) => {
             let cut = records::cut(past, node.into()).pop().filter(|cut| cut.row == row);
-            cut.map_or_else(|| format!("its disk completes `{text}`"), |cut| cut.what)
+            cut.map_or_else(|| format!("its disk completes `{operation}`"), |cut| cut.what)
         }
         _ => words::what(event),
     }
@@ -117,18 +117,20 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
     let mut told = Vec::new();
     for (row, event) in past.trace.iter().enumerate().take(last).skip(first) {
         match &event.kind {
-            Kind::Started { .. } if event.place == Place::Node(node) => {
+            EventKind::Started { .. } if event.place == Place::Node(node) => {
                 told.push(Moment::new(Weight::Around, row, in_words(past, row)));
             }
-            Kind::State { state: State::Snapshot(SnapshotEvent::Installed, _), text }
+            EventKind::State(state @ State::Snapshot { event: SnapshotEvent::Installed, .. })
                 if event.place == Place::Node(node) =>
             {
-                told.push(Moment::new(Weight::Around, row, text.to_string()));
+                told.push(Moment::new(Weight::Around, row, state.to_string()));
             }
-            Kind::Fault(fault) if fault.loses_data(node.into()) || fault.stops(node) => {
-                told.push(Moment::new(Weight::Helpful, row, fault.text.to_string()));
+            EventKind::Fault(fault) if fault.loses_data(node.into()) || fault.stops(node) => {
+                told.push(Moment::new(Weight::Helpful, row, fault.to_string()));
             }
-            Kind::Disk { change: DiskChange::PowerLoss, .. } if event.place == Place::Node(node) => {
+            EventKind::Disk(operation)
+                if operation.change() == DiskChange::PowerLoss && event.place == Place::Node(node) =>
+            {
                 told.push(Moment::new(Weight::Helpful, row, words::what(event)));
             }
             _ => {}
@@ -143,12 +145,12 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
 /// has sent nothing since.
 pub(crate) fn last_stop(past: &Past<'_>) -> Option<Moment> {
     let place @ Place::Node(node) = past.trace[past.last()].place else { return None };
-    let is_stop = |kind: &Kind<'_>| matches!(kind, Kind::Fault(fault) if fault.stops(node));
+    let is_stop = |kind: &EventKind| matches!(kind, EventKind::Fault(fault) if fault.stops(node));
     let row = past.trace.iter().rposition(|event| is_stop(&event.kind))?;
     let since = || past.trace[row..].iter().filter(|event| event.place == place).map(|event| &event.kind);
-    let has_sent = since().any(|kind| matches!(kind, Kind::Sent { .. }));
+    let has_sent = since().any(|kind| matches!(kind, EventKind::Sent { .. }));
     let weight = if has_sent { Weight::Around } else { Weight::Essential };
-    let is_last = since().filter(|kind| matches!(kind, Kind::Down { .. })).count() == 1;
+    let is_last = since().filter(|kind| matches!(kind, EventKind::Down { .. })).count() == 1;
     is_last.then(|| Moment::new(weight, row, words::what(&past.trace[row])))
 }
 
@@ -157,17 +159,17 @@ pub(crate) fn lasting_faults(past: &Past<'_>, details: &Details) -> Vec<Moment> 
     if !OF_TIGHT_BOUNDS.contains(&&*details.kind) {
         return Vec::new();
     }
-    let rows = (0..past.last()).rev().filter(|&row| matches!(past.trace[row].kind, Kind::Fault(_)));
+    let rows = (0..past.last()).rev().filter(|&row| matches!(past.trace[row].kind, EventKind::Fault(_)));
     rows.take(RECENT_EVENTS_MAX).map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))).collect()
 }
 
 /// The last event of a node that was not a tick, and the last tick.
 fn idle(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let of_node = || past.trace.iter().enumerate().filter(|(_, event)| past::is_node(event.place, of));
-    let Some((tick, _)) = of_node().rfind(|(_, event)| event.kind == Kind::Tick) else { return Vec::new() };
-    let active = of_node().rfind(|&(row, event)| row < tick && event.kind != Kind::Tick);
+    let Some((tick, _)) = of_node().rfind(|(_, event)| event.kind == EventKind::Tick) else { return Vec::new() };
+    let active = of_node().rfind(|&(row, event)| row < tick && event.kind != EventKind::Tick);
     let since = active.map_or(0, |(row, _)| row);
-    let ticks = of_node().filter(|&(row, event)| row > since && event.kind == Kind::Tick).count();
+    let ticks = of_node().filter(|&(row, event)| row > since && event.kind == EventKind::Tick).count();
     let last = active.map(|(row, event)| Moment::essential(row, words::event(event)));
     last.into_iter().chain([Moment::essential(tick, format!("has ticked {ticks} times since"))]).collect()
 }

@@ -8,25 +8,25 @@ use crate::report::story::past::Past;
 use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
-use crate::scenario;
+use crate::scenario::Fault;
 use crate::text::plain::rounded;
-use crate::trace::typed::{Correlation, Fault, Kind, TypedEvent};
-use crate::trace::{Place, words};
+use crate::trace::event::{Act, Correlation};
+use crate::trace::{Event, EventKind, Place, words};
 
 /// The question whose answer is wrong or late, the answer, and the notes that the asked node took in between.
 pub fn question(past: &Past<'_>) -> Vec<Moment> {
     let arrival = past.causes(past.last()).find_map(|row| match past.trace[row].kind {
-        Kind::Received { from: Place::Node(node), .. } => Some((row, node)),
+        EventKind::Received { from: Place::Node(node), .. } => Some((row, node)),
         _ => None,
     });
     let Some((arrived, node)) = arrival else { return Vec::new() };
     let answered = past.cause(arrived).unwrap_or(arrived);
-    let Kind::Sent { message: answer, .. } = &past.trace[answered].kind else { return Vec::new() };
-    let Some(Correlation::Response(id)) = answer.correlation else { return Vec::new() };
+    let EventKind::Sent { message: answer, .. } = &past.trace[answered].kind else { return Vec::new() };
+    let Some(Correlation::Response(id)) = answer.correlation() else { return Vec::new() };
     let client = past.trace[arrived].place;
-    let is_question = |event: &TypedEvent<'_>| match &event.kind {
-        Kind::Sent { to, message } => {
-            event.place == client && *to == Place::Node(node) && message.correlation == Some(Correlation::Request(id))
+    let is_question = |event: &Event| match &event.kind {
+        EventKind::Sent { to, message } => {
+            event.place == client && *to == Place::Node(node) && message.correlation() == Some(Correlation::Request(id))
         }
         _ => false,
     };
@@ -34,20 +34,25 @@ pub fn question(past: &Past<'_>) -> Vec<Moment> {
     let meanwhile = past.notes().filter(|(row, of, _)| (asked..=answered).contains(row) && *of == node);
     let mut told: Vec<Moment> =
         meanwhile.map(|(row, _, note)| Moment::new(Weight::Helpful, row, words::note(note))).collect();
-    told.push(Moment::essential(asked, words::event(&past.trace[asked])));
+    told.push(Moment::essential(asked, words::with_fields(&past.trace[asked])));
     let took = past.trace[arrived].at.since(past.trace[asked].at);
     told.push(Moment::essential(
         arrived,
-        format!("is answered by {}, after {:?}", state(past, node, answered), rounded(took)),
+        format!(
+            "is answered by {}, after {:?}{}",
+            state(past, node, answered),
+            rounded(took),
+            answer.fields_in_words()
+        ),
     ));
     told
 }
 
 /// The refusal of a request, the last time that the refusing node became leader, and the last time that its log diverged.
 pub fn refusal(past: &Past<'_>) -> Vec<Moment> {
-    let is_arrival = |row: &usize| matches!(past.trace[*row].kind, Kind::Received { .. });
+    let is_arrival = |row: &usize| matches!(past.trace[*row].kind, EventKind::Received { .. });
     let Some(row) = past.causes(past.last()).find(is_arrival) else { return Vec::new() };
-    let Kind::Received { from: Place::Node(node), .. } = past.trace[row].kind else { return Vec::new() };
+    let EventKind::Received { from: Place::Node(node), .. } = past.trace[row].kind else { return Vec::new() };
     let mut told = vec![Moment::essential(row, format!("is refused by {}", state(past, node, row)))];
     let of_node = || past.notes().filter(|(_, of, _)| *of == node);
     let is_election = |note: &Note| matches!(note, Note::Became { role: RoleKind::Leader, .. });
@@ -83,12 +88,12 @@ pub fn answer(past: &Past<'_>, operation: u64) -> Vec<Moment> {
 pub(super) fn judged_answer(past: &Past<'_>) -> Vec<Moment> {
     let step = (0..past.last()).rev().take_while(|&row| past.trace[row].cause == past.trace[past.last()].cause);
     let returned = step.filter_map(|row| match &past.trace[row].kind {
-        Kind::Operation { index, operation } if operation.returned.is_some() => Some(*index),
+        EventKind::Operation { index, operation } if operation.returned.is_some() => Some(*index),
         _ => None,
     });
     let Some(returned) = returned.last().filter(|_| past.cause(past.last()).is_some()) else { return Vec::new() };
     let request = past.trace.iter().enumerate().find_map(|(row, event)| match &event.kind {
-        Kind::Operation { index, operation } if *index == returned => {
+        EventKind::Operation { index, operation } if *index == returned => {
             Some(Moment::new(Weight::Helpful, row, format!("requests {}", words::of_operation(operation))))
         }
         _ => None,
@@ -105,7 +110,7 @@ pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Mome
     };
     let mut told = Vec::new();
     for (row, event) in past.trace.iter().enumerate() {
-        if let Kind::Operation { index, operation } = &event.kind
+        if let EventKind::Operation { index, operation } = &event.kind
             && operation.outcome == Outcome::Ok(Completion::Appended { offset })
             && let Some((node, sent)) = sender(past, row)
         {
@@ -115,8 +120,7 @@ pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Mome
             told.extend(cut(past, node.into()).into_iter().chain(voters::in_force(past, node, sent)));
         }
     }
-    let is_cut =
-        |row: &usize| matches!(past.trace[*row].kind, Kind::Fault(Fault { kind: Some(scenario::Fault::Cut), .. }));
+    let is_cut = |row: &usize| matches!(past.trace[*row].kind, EventKind::Fault(Act { kind: Some(Fault::Cut), .. }));
     let cuts = (0..past.last()).rev().filter(is_cut).take(2);
     told.extend(cuts.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.trace[row]))));
     told
@@ -133,7 +137,7 @@ pub fn is_from_earlier_epoch(past: &Past<'_>, row: usize) -> bool {
 /// The node that gave the answer which a client got at the event `row`, and the event by which the node sent it.
 fn sender(past: &Past<'_>, row: usize) -> Option<(u32, usize)> {
     past.causes(row).find_map(|row| match past.trace[row].kind {
-        Kind::Received { from: Place::Node(node), .. } => Some((node, past.cause(row).unwrap_or(row))),
+        EventKind::Received { from: Place::Node(node), .. } => Some((node, past.cause(row).unwrap_or(row))),
         _ => None,
     })
 }
@@ -152,19 +156,24 @@ mod tests {
     use super::*;
     use crate::ids::Epoch;
     use crate::time::Instant;
-    use crate::trace::{Event, EventId, EventKind};
+    use crate::trace::EventId;
+    use crate::trace::event::{Message, Violation};
 
     #[test]
     fn the_answer_of_a_deposed_leader_is_known_by_its_epoch() {
         let leads = |epoch| EventKind::Note(Note::Became { role: RoleKind::Leader, epoch: Epoch(epoch), leader: None });
         let client = Place::Client(0);
-        let violated = EventKind::Violated { property: "log_linearizable", message: String::new() };
+        let violated = EventKind::Violated(Violation::new("log_linearizable", String::new()));
         for (node, is_earlier) in [(0, true), (1, false)] {
             let kinds = [
                 (Place::Node(0), None, leads(1)),
                 (Place::Node(1), None, leads(2)),
-                (Place::Node(node), None, EventKind::Sent { to: client, what: "answer".into() }),
-                (client, Some(2), EventKind::Received { from: Place::Node(node), what: "answer".into() }),
+                (Place::Node(node), None, EventKind::Sent { to: client, message: Message::described("answer") }),
+                (
+                    client,
+                    Some(2),
+                    EventKind::Received { from: Place::Node(node), message: Message::described("answer") },
+                ),
                 (client, Some(3), EventKind::Tick),
                 (Place::World, None, violated.clone()),
             ];

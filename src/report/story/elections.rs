@@ -5,8 +5,7 @@ use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Place, words};
+use crate::trace::{Event, EventKind, Place, words};
 
 /// The candidates of an epoch, the votes of other nodes, and the leaders.
 pub fn election(past: &Past<'_>, epoch: u64) -> Vec<Moment> {
@@ -70,8 +69,8 @@ pub fn votes(past: &Past<'_>, of: u64, epoch: u64) -> Vec<Moment> {
 
 /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
 pub fn drill(past: &Past<'_>) -> Vec<Moment> {
-    let drilled = |event: &TypedEvent<'_>| match &event.kind {
-        Kind::Fault(fault) if fault.is_drill() => Some(fault.text.to_string()),
+    let drilled = |event: &Event| match &event.kind {
+        EventKind::Fault(fault) if fault.is_drill() => Some(fault.to_string()),
         _ => None,
     };
     let Some((begin, what)) = past.trace.iter().enumerate().rev().find_map(|(row, event)| Some((row, drilled(event)?)))
@@ -88,9 +87,12 @@ pub fn drill(past: &Past<'_>) -> Vec<Moment> {
 /// The last change of each node's role, or the start or end of its process, if that is later.
 pub fn roles(past: &Past<'_>) -> Vec<Moment> {
     let is_change = |node: u32| {
-        move |event: &TypedEvent<'_>| {
+        move |event: &Event| {
             event.place == Place::Node(node)
-                && matches!(event.kind, Kind::Note(Note::Became { .. }) | Kind::Started { .. } | Kind::Down { .. })
+                && matches!(
+                    event.kind,
+                    EventKind::Note(Note::Became { .. }) | EventKind::Started { .. } | EventKind::Down { .. }
+                )
         }
     };
     let last = past.nodes().filter_map(|node| past.trace.iter().rposition(is_change(node)));

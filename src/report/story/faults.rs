@@ -7,9 +7,9 @@ use crate::report::story::{Moment, Weight};
 use crate::scenario::fault::{Fault, Severity};
 use crate::sort::Sort;
 use crate::time::Instant;
+use crate::trace::event::State;
 use crate::trace::states::Course;
-use crate::trace::typed::{Kind, State};
-use crate::trace::{Place, words};
+use crate::trace::{EventKind, Place, words};
 
 /// A moment for each of the few faults that are nearest to the end of the story. `told` is in the order of time.
 pub(super) fn in_force(past: &Past<'_>, told: &[Moment]) -> Vec<Moment> {
@@ -33,13 +33,14 @@ pub(super) fn in_force(past: &Past<'_>, told: &[Moment]) -> Vec<Moment> {
 
 /// The fault that ended the last process of a node, if this event is the node's start.
 fn stop_before(past: &Past<'_>, start: usize) -> Option<usize> {
-    let (Kind::Started { .. }, place @ Place::Node(node)) = (&past.trace[start].kind, past.trace[start].place) else {
+    let (EventKind::Started { .. }, place @ Place::Node(node)) = (&past.trace[start].kind, past.trace[start].place)
+    else {
         return None;
     };
     let is_start =
-        |row: &usize| past.trace[*row].place == place && matches!(past.trace[*row].kind, Kind::Started { .. });
+        |row: &usize| past.trace[*row].place == place && matches!(past.trace[*row].kind, EventKind::Started { .. });
     let ends_process = |kind: Fault| kind.severity() >= Severity::Kills;
-    let is_stop = |row: &usize| matches!(&past.trace[*row].kind, Kind::Fault(it) if it.node == Some(node) && it.kind.is_some_and(ends_process));
+    let is_stop = |row: &usize| matches!(&past.trace[*row].kind, EventKind::Fault(it) if it.node == Some(node) && it.kind.is_some_and(ends_process));
     (0..start).rev().take_while(|row| !is_start(row)).filter(is_stop).last()
 }
 
@@ -52,7 +53,7 @@ fn courses_at<'p>(past: &'p Past<'_>, row: usize) -> Vec<&'p Course> {
         _ => past.causes(row).take(CAUSES_MAX).find(is_at_node),
     };
     // A send to a topic can go to any node.
-    let of_topic = matches!(past.trace[row].kind, Kind::State { state: State::TopicEvent { .. }, .. }).then_some(row);
+    let of_topic = matches!(past.trace[row].kind, EventKind::State(State::TopicEvent { .. })).then_some(row);
     let Some(row) = event.or(of_topic) else { return Vec::new() };
     let event = &past.trace[row];
     let is_here = |course: &&Course| !is_at_node(&row) || event.place == Place::Node(course.node);

@@ -7,8 +7,8 @@ use crate::raft::note::Note;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, voters};
 use crate::time::Instant;
-use crate::trace::typed::{Kind, State};
-use crate::trace::{Place, words};
+use crate::trace::event::{State, Tally};
+use crate::trace::{EventKind, Place, words};
 
 /// The busiest second of the accused node, and the state of the cluster in it; empty for other kinds of violation.
 pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -16,7 +16,7 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let Some(busiest) = connections(past, details).or_else(|| steps(past, details)) else { return Vec::new() };
     let before = || past.trace[..busiest.row].iter().enumerate().rev();
     let roles = Vec::from_iter(
-        before().filter(|(_, it)| it.place == place && matches!(it.kind, Kind::Note(Note::Became { .. }))),
+        before().filter(|(_, it)| it.place == place && matches!(it.kind, EventKind::Note(Note::Became { .. }))),
     );
     // The node has the next older role when the second begins.
     let since = past.trace[busiest.row].at.start_of_second();
@@ -24,8 +24,8 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let roles = roles.into_iter().take(ROLES_MAX.min(in_second + 1));
     let stops = past.nodes().filter_map(|other| {
         let mut own = before().filter(|(_, event)| event.place == Place::Node(other));
-        let last = own.find(|(_, event)| matches!(event.kind, Kind::Started { .. } | Kind::Down { .. }));
-        last.filter(|(_, event)| matches!(event.kind, Kind::Down { .. }))
+        let last = own.find(|(_, event)| matches!(event.kind, EventKind::Started { .. } | EventKind::Down { .. }));
+        last.filter(|(_, event)| matches!(event.kind, EventKind::Down { .. }))
     });
     let state = roles.chain(stops).map(|(row, event)| Moment::new(Weight::Helpful, row, words::what(event)));
     let mut told = Vec::from_iter(state.chain(voters::in_force(past, node, busiest.row)));
@@ -39,7 +39,7 @@ pub(super) fn connections(past: &Past<'_>, details: &Details) -> Option<Moment> 
         return None;
     }
     let place = past.trace[past.last()].place;
-    let is_count = |kind: &Kind<'_>| matches!(kind, Kind::State { state: State::Connections, .. });
+    let is_count = |kind: &EventKind| matches!(kind, EventKind::State(State::Connections(_)));
     let row = past.trace.iter().rposition(|event| event.place == place && is_count(&event.kind))?;
     Some(Moment::essential(row, words::event(&past.trace[row])))
 }
@@ -53,9 +53,9 @@ fn steps(past: &Past<'_>, details: &Details) -> Option<Moment> {
     let mut seconds = BTreeMap::<Instant, (usize, BTreeMap<String, u64>)>::new();
     for (row, event) in past.trace.iter().enumerate().filter(|(_, event)| event.place == place) {
         let source = match &event.kind {
-            Kind::Received { from, .. } => format!("from {}", words::place(*from)),
-            Kind::Tick => "from its timer".to_owned(),
-            Kind::Disk { .. } => "from its disk".to_owned(),
+            EventKind::Received { from, .. } => format!("from {}", words::place(*from)),
+            EventKind::Tick => "from its timer".to_owned(),
+            EventKind::Disk(_) => "from its disk".to_owned(),
             _ => continue,
         };
         let (last, counts) = seconds.entry(event.at.start_of_second()).or_default();
@@ -63,7 +63,7 @@ fn steps(past: &Past<'_>, details: &Details) -> Option<Moment> {
         *counts.entry(source).or_default() += 1;
     }
     let (since, (row, counts)) = seconds.into_iter().max_by_key(|(_, (_, counts))| counts.values().sum::<u64>())?;
-    let (inputs, last) = (words::tally("inputs", since, &counts), words::what(&past.trace[row]));
+    let (inputs, last) = (Tally::of(since, &counts).in_words("inputs"), words::what(&past.trace[row]));
     Some(Moment::essential(row, format!("has handled {inputs}; the last one: {last}")))
 }
 

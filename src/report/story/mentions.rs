@@ -14,9 +14,9 @@ use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEventKind as Of, PlacedBrokerEvent};
 use crate::trace::core_log::LogLine;
+use crate::trace::event::State;
 use crate::trace::states::NodeStates;
-use crate::trace::typed::{Kind, State, TypedEvent};
-use crate::trace::{EventId, Place, words};
+use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// The indexes of a subject's events and log lines, ascending.
 #[derive(Serialize)]
@@ -27,18 +27,18 @@ pub(crate) struct Mentions {
 
 impl Mentions {
     /// `name` is that of a subject, of a node or of a client's machine, or any other words.
-    pub fn of(name: &str, trace: &[TypedEvent<'_>], states: &NodeStates, log: &[LogLine]) -> Mentions {
+    pub fn of(name: &str, trace: &[Event], states: &NodeStates, log: &[LogLine]) -> Mentions {
         let place = words::parse_place(name);
         let typed = typed_events(name, place, states);
-        let is_own = |event: &TypedEvent<'_>| match (&event.kind, place) {
-            (Kind::Tick | Kind::Disk { .. }, _) => false,
-            (Kind::Sent { .. }, Some(place)) => event.place == place && typed.contains(&event.id),
-            (Kind::Received { .. }, _) if event.cause.is_some_and(|sent| typed.contains(&sent)) => {
+        let is_own = |event: &Event| match (&event.kind, place) {
+            (EventKind::Tick | EventKind::Disk(_), _) => false,
+            (EventKind::Sent { .. }, Some(place)) => event.place == place && typed.contains(&event.id),
+            (EventKind::Received { .. }, _) if event.cause.is_some_and(|sent| typed.contains(&sent)) => {
                 place.is_none_or(|place| event.place == place)
             }
-            (Kind::Received { .. }, Some(_)) => false,
-            (Kind::Fault(fault), Some(place)) => fault.places.contains(&place),
-            (Kind::Fault(fault), None) if fault.kind.is_some() && !typed.is_empty() => {
+            (EventKind::Received { .. }, Some(_)) => false,
+            (EventKind::Fault(fault), Some(place)) => fault.places().contains(&place),
+            (EventKind::Fault(fault), None) if fault.kind.is_some() && !typed.is_empty() => {
                 !matches!(Subkind::of(&event.kind), Subkind::FrequentFault)
             }
             (_, Some(place)) => event.place == place,
@@ -52,7 +52,7 @@ impl Mentions {
     }
 
     /// A line of text for each of them, in their order.
-    pub fn in_words(&self, trace: &[TypedEvent<'_>], log: &[LogLine]) -> Vec<String> {
+    pub fn in_words(&self, trace: &[Event], log: &[LogLine]) -> Vec<String> {
         let line = |at: Instant, place: Place, text: String| {
             plain::line(format!("{:<8} {:<5}  {text}", at.rounded(), words::place(place)))
         };
@@ -99,11 +99,9 @@ pub(crate) fn without_kind<'w>(words: &'w str, states: &NodeStates) -> &'w str {
 }
 
 /// The words of an event, without the number of a topic event or a story event.
-pub(super) fn sentence(event: &TypedEvent<'_>) -> String {
+pub(super) fn sentence(event: &Event) -> String {
     match &event.kind {
-        Kind::State { state: State::TopicEvent { .. } | State::StoryEvent { .. }, text } => {
-            text.without_number().to_owned()
-        }
+        EventKind::State(State::TopicEvent { words, .. } | State::StoryEvent { words, .. }) => words.clone(),
         _ => words::event(event),
     }
 }

@@ -13,7 +13,7 @@
 //! leader. The story has these events, the message that led to the violation, the restarts between them, and the `faults` that were in
 //! force at their nodes.
 //!
-//! The story of a violation without a subject is the last events of its node. A result of commit 50809fa has no facts, so its
+//! The story of a violation without a subject is the last events of its node. An early result has no facts, so its
 //! readers get the chain of causes ([`crate::trace::timeline`]).
 //!
 //! A failure of whole Kafka has a story of its own kind: see `brokers`. Its subjects have names, and so have those of an application.

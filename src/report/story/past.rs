@@ -6,14 +6,14 @@ use crate::history::operation::Operation;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::tracks::{self, Field, Track};
+use crate::trace::event::{Message, Violation};
 use crate::trace::states::{Change, NodeChange, NodeStates};
-use crate::trace::typed::{Kind, Message, TypedEvent, Violation};
-use crate::trace::{Event, Place};
+use crate::trace::{Event, EventKind, Place};
 
 /// The events before a violation, and the violation.
 pub struct Past<'e> {
     /// The last one is the violation.
-    pub(crate) trace: Vec<TypedEvent<'e>>,
+    pub(crate) trace: &'e [Event],
     tracks: BTreeMap<u32, BTreeMap<Field, Track>>,
     pub(crate) states: &'e NodeStates,
 }
@@ -26,10 +26,9 @@ impl<'e> Past<'e> {
 
     /// The same for a whole trace.
     pub(crate) fn with_states(events: &'e [Event], states: &'e NodeStates) -> Option<Past<'e>> {
-        let mut trace = TypedEvent::all(events);
-        let last = trace.iter().rposition(|event| matches!(event.kind, Kind::Violated(_)))?;
-        trace.truncate(last + 1);
-        Some(Past { tracks: tracks::of(&trace), trace, states })
+        let last = events.iter().rposition(|event| matches!(event.kind, EventKind::Violated(_)))?;
+        let trace = &events[..=last];
+        Some(Past { tracks: tracks::of(trace), trace, states })
     }
 
     /// The index of the violation.
@@ -38,8 +37,8 @@ impl<'e> Past<'e> {
     }
 
     /// The violation.
-    pub(super) fn violation(&self) -> Violation {
-        let Kind::Violated(violation) = self.trace[self.last()].kind else {
+    pub(super) fn violation(&self) -> &'e Violation {
+        let EventKind::Violated(violation) = &self.trace[self.last()].kind else {
             unreachable!("a past ends with its violation")
         };
         violation
@@ -65,7 +64,7 @@ impl<'e> Past<'e> {
     /// All notes, each with the index of its event and with its node.
     pub fn notes(&self) -> impl Iterator<Item = (usize, u32, &'e Note)> {
         self.trace.iter().enumerate().filter_map(|(row, event)| match (&event.kind, event.place) {
-            (&Kind::Note(note), Place::Node(node)) => Some((row, node, note)),
+            (EventKind::Note(note), Place::Node(node)) => Some((row, node, note)),
             _ => None,
         })
     }
@@ -122,19 +121,19 @@ impl<'e> Past<'e> {
     /// The event by which a client got the answer to an operation, and the operation.
     pub(crate) fn answered(&self, operation: u64) -> Option<(usize, &Operation)> {
         self.trace.iter().enumerate().find_map(|(row, event)| match &event.kind {
-            Kind::Operation { index, operation: of } if *index as u64 == operation && of.returned.is_some() => {
-                Some((row, &**of))
+            EventKind::Operation { index, operation: of } if *index as u64 == operation && of.returned.is_some() => {
+                Some((row, of))
             }
             _ => None,
         })
     }
 
     /// The message that arrives with this event, and its sender.
-    pub(super) fn arrival(&self, row: usize) -> Option<(Place, Message<'e>)> {
-        let Kind::Received { from, message } = &self.trace[row].kind else { return None };
+    pub(super) fn arrival(&self, row: usize) -> Option<(Place, &'e Message)> {
+        let EventKind::Received { from, message } = &self.trace[row].kind else { return None };
         // The receiver may know only the length of a frame; its sender knows the content.
         let sent = self.cause(row).map(|sent| &self.trace[sent].kind);
-        Some((*from, if let Some(Kind::Sent { message, .. }) = sent { *message } else { *message }))
+        Some((*from, if let Some(EventKind::Sent { message, .. }) = sent { message } else { message }))
     }
 
     /// The event that caused this one.

@@ -6,9 +6,9 @@ use crate::report::story::logs::NodeLog;
 use crate::report::story::past::{Past, is_node};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
+use crate::trace::event::{Api, DiskChange, DownCause, State};
 use crate::trace::states::Change;
-use crate::trace::typed::{Api, DiskChange, DownCause, Kind, State, TypedEvent};
-use crate::trace::words;
+use crate::trace::{Event, EventKind, words};
 
 /// The node that wrote the record, the nodes that copied or lost it, and its commit.
 pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
@@ -52,9 +52,9 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
 /// The last loss of a node's data, the start after it, and the recovery. Without a loss in the trace, the last start.
 pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let rows = || past.trace.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
-    let is_loss = |event: &TypedEvent<'_>| matches!(&event.kind, Kind::Fault(fault) if fault.loses_data(of));
+    let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault(fault) if fault.loses_data(of));
     let lost = past.trace.iter().rposition(is_loss);
-    let is_start = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Started { .. });
+    let is_start = |event: &Event| matches!(event.kind, EventKind::Started { .. });
     let start = match lost {
         Some(lost) => rows().find(|&(row, event)| row > lost && is_start(event)),
         None => rows().rfind(|(_, event)| is_start(event)),
@@ -63,7 +63,7 @@ pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let mut told = vec![Moment::essential(start, words::event(started))];
     told.extend(lost.map(|row| Moment::essential(row, words::what(&past.trace[row]))));
     for (row, event) in rows().skip_while(|&(row, _)| row <= start) {
-        if let Kind::Note(note @ (Note::Recovering { .. } | Note::Recovered | Note::NewVoter)) = &event.kind {
+        if let EventKind::Note(note @ (Note::Recovering { .. } | Note::Recovered | Note::NewVoter)) = &event.kind {
             told.push(Moment::essential(row, words::note(note)));
         }
     }
@@ -73,20 +73,17 @@ pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
 /// The first write to a node's log after its last sync or power loss.
 pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let rows = || past.trace.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
-    let is_settled = |kind: &Kind<'_>| {
-        matches!(
-            kind,
-            Kind::Disk { change: DiskChange::LogSynced, .. }
-                | Kind::Down { cause: Some(DownCause::PowerLost), .. }
-                | Kind::State { state: State::EntriesSynced, .. }
-        )
+    let is_settled = |kind: &EventKind| {
+        kind.disk_change() == Some(DiskChange::LogSynced)
+            || matches!(
+                kind,
+                EventKind::Down { cause: DownCause::PowerLost } | EventKind::State(State::EntriesSynced { .. })
+            )
     };
     let synced = rows().rfind(|(_, event)| is_settled(&event.kind)).map_or(0, |(row, _)| row);
-    let is_write = |kind: &Kind<'_>| {
-        matches!(
-            kind,
-            Kind::Disk { change: DiskChange::LogWritten, .. } | Kind::State { state: State::EntriesWritten, .. }
-        )
+    let is_write = |kind: &EventKind| {
+        kind.disk_change() == Some(DiskChange::LogWritten)
+            || matches!(kind, EventKind::State(State::EntriesWritten { .. }))
     };
     let written = rows().find(|(row, event)| *row > synced && is_write(&event.kind));
     let what = "writes to its log, and has not synced it since";
@@ -109,11 +106,9 @@ pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The same from the operations on its files, for a trace without the changes of logs.
 fn cut_of_files(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_cut = |kind: &Kind<'_>| {
-        matches!(
-            kind,
-            Kind::Disk { change: DiskChange::LogShortened, .. } | Kind::State { state: State::EntriesCut, .. }
-        )
+    let is_cut = |kind: &EventKind| {
+        kind.disk_change() == Some(DiskChange::LogShortened)
+            || matches!(kind, EventKind::State(State::EntriesCut { .. }))
     };
     let row = past.trace.iter().rposition(|event| is_node(event.place, of) && is_cut(&event.kind));
     row.into_iter()
@@ -124,21 +119,20 @@ fn cut_of_files(past: &Past<'_>, of: u64) -> Vec<Moment> {
 /// The last Fetch of a node; if the offset is known, the last one from there.
 pub fn fetch(past: &Past<'_>, of: u64, offset: Option<u64>) -> Vec<Moment> {
     let is_meant = |api| matches!(api, Api::FetchRequest { from } if offset.is_none() || from == offset.map(Offset));
-    let is_fetch = |event: &TypedEvent<'_>| is_node(event.place, of) && sent_api(event).is_some_and(is_meant);
+    let is_fetch = |event: &Event| is_node(event.place, of) && sent_api(event).is_some_and(is_meant);
     let row = past.trace.iter().rposition(is_fetch);
     row.into_iter().map(|row| Moment::essential(row, words::event(&past.trace[row]))).collect()
 }
 
 /// The last answer to a Fetch of a node.
 pub fn fetched(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_to = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Sent { to, .. } if is_node(to, of));
-    let is_fetched =
-        |event: &TypedEvent<'_>| is_to(event) && matches!(sent_api(event), Some(Api::FetchResponse { .. }));
+    let is_to = |event: &Event| matches!(event.kind, EventKind::Sent { to, .. } if is_node(to, of));
+    let is_fetched = |event: &Event| is_to(event) && matches!(sent_api(event), Some(Api::FetchResponse { .. }));
     let row = past.trace.iter().rposition(is_fetched);
     row.into_iter().map(|row| Moment::essential(row, words::event(&past.trace[row]))).collect()
 }
 
 /// The API of the message that this event sends.
-fn sent_api(event: &TypedEvent<'_>) -> Option<Api> {
-    if let Kind::Sent { message, .. } = &event.kind { Some(message.api) } else { None }
+fn sent_api(event: &Event) -> Option<Api> {
+    if let EventKind::Sent { message, .. } = &event.kind { Some(message.api()) } else { None }
 }

@@ -5,8 +5,8 @@
 
 use crate::report::story::Moment;
 use crate::report::story::past::Past;
-use crate::trace::typed::{Api, Kind};
-use crate::trace::{Place, words};
+use crate::trace::event::Api;
+use crate::trace::{EventKind, Place, words};
 
 /// The arrival `trigger`. If the same process has got the same message from that node several times, also the first and the last
 /// of these arrivals.
@@ -14,11 +14,12 @@ pub(super) fn of(past: &Past<'_>, trigger: Moment) -> Vec<Moment> {
     let place = past.trace[trigger.row].place;
     let Some((from @ Place::Node(_), message)) = past.arrival(trigger.row) else { return vec![trigger] };
     // A follower sends the same Fetch until its log grows, and gets the same answer.
-    if matches!(message.api, Api::FetchRequest { .. } | Api::FetchResponse { .. }) || message.is_opaque {
+    if matches!(message.api(), Api::FetchRequest { .. } | Api::FetchResponse { .. }) || message.is_opaque() {
         return vec![trigger];
     }
     let own = (0..past.last()).rev().filter(|&row| past.trace[row].place == place);
-    let of_process = own.take_while(|&row| row > trigger.row || !matches!(past.trace[row].kind, Kind::Down { .. }));
+    let of_process =
+        own.take_while(|&row| row > trigger.row || !matches!(past.trace[row].kind, EventKind::Down { .. }));
     let copies = Vec::from_iter(of_process.filter(|&row| past.arrival(row) == Some((from, message))));
     let numbered = (1..).zip(copies.iter().copied().rev());
     let shown = numbered.filter(|&(number, row)| number == 1 || number == copies.len() || row == trigger.row);

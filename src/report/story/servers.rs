@@ -6,8 +6,8 @@ use crate::check::{Details, kinds};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, topics};
 use crate::report::tracks::Field;
-use crate::trace::typed::{DiskChange, Kind, State, TypedEvent};
-use crate::trace::{Place, words};
+use crate::trace::event::{DiskChange, State};
+use crate::trace::{Event, EventKind, Place, words};
 
 /// The first stops and starts since the trouble can have begun, on the accused node or else on any.
 pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -15,11 +15,13 @@ pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let stops =
         past.trace.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| match &event.kind {
             // Only the fault says between which file operations the node has stopped.
-            Kind::Fault(fault) => {
-                fault.is_between_operations && (accused == Place::World || fault.places.contains(&accused))
+            EventKind::Fault(fault) => {
+                fault.is_between_operations() && (accused == Place::World || fault.places().contains(&accused))
             }
             kind => {
-                (is_ready(event) || is_loss(event) || matches!(kind, Kind::Down { .. } | Kind::Started { .. }))
+                (is_ready(event)
+                    || is_loss(event)
+                    || matches!(kind, EventKind::Down { .. } | EventKind::Started { .. }))
                     && [event.place, Place::World].contains(&accused)
             }
         });
@@ -37,14 +39,14 @@ pub(super) fn fold_failed_starts(past: &Past<'_>, moments: &mut Vec<Moment>) {
     // A Raft core reports its epoch, and is never ready.
     let is_server = past.nodes().all(|node| past.track(node, Field::Epoch).is_empty());
     for place in past.nodes().filter(|_| is_server).map(Place::Node) {
-        let is_start = |row: usize| matches!(past.trace[row].kind, Kind::Started { .. });
+        let is_start = |row: usize| matches!(past.trace[row].kind, EventKind::Started { .. });
         let own = (0..past.last()).filter(|&row| past.trace[row].place == place);
         let steps = Vec::from_iter(own.filter(|&row| is_start(row) || is_ready(&past.trace[row])));
         for starts in steps.split(|&row| !is_start(row)) {
             let &[_, second, .., last] = starts else { continue };
             let is_repeat = |Moment { row, .. }: &mut Moment| {
                 let event = &past.trace[*row];
-                let is_attempt = matches!(event.kind, Kind::Started { .. } | Kind::Down { .. });
+                let is_attempt = matches!(event.kind, EventKind::Started { .. } | EventKind::Down { .. });
                 is_attempt && event.place == place && (second..=last).contains(row)
             };
             if moments.extract_if(.., is_repeat).count() > 0 {
@@ -58,7 +60,7 @@ pub(super) fn fold_failed_starts(past: &Past<'_>, moments: &mut Vec<Moment>) {
 /// The files that the last stop of the accused node has damaged.
 pub(super) fn last_loss(past: &Past<'_>) -> Option<Moment> {
     let accused = past.trace[past.last()].place;
-    let is_stop = |event: &TypedEvent<'_>| is_loss(event) || matches!(event.kind, Kind::Down { .. });
+    let is_stop = |event: &Event| is_loss(event) || matches!(event.kind, EventKind::Down { .. });
     let row = past.trace.iter().rposition(|event| event.place == accused && is_stop(event))?;
     is_loss(&past.trace[row]).then(|| Moment::new(Weight::Helpful, row, words::what(&past.trace[row])))
 }
@@ -67,13 +69,13 @@ pub(super) fn last_loss(past: &Past<'_>) -> Option<Moment> {
 /// names.
 pub(super) fn leaders(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let Some(first) = first_row(past, details) else { return Vec::new() };
-    let named = words::what(&past.trace[past.last()]);
+    let named = &past.violation().message;
     let mut by_subject = BTreeMap::<String, Vec<usize>>::new();
     for (row, event) in past.trace.iter().enumerate() {
-        let Kind::State { state: state @ (State::Leads | State::LeadsPartition), .. } = &event.kind else { continue };
-        let what = words::what(event);
-        if *state == State::Leads || what.rsplit(' ').next().is_some_and(|partition| named.contains(partition)) {
-            by_subject.entry(what).or_default().push(row);
+        let EventKind::State(State::Leads { partition }) = &event.kind else { continue };
+        // An assertion of the server's author has only its message.
+        if partition.as_ref().is_none_or(|partition| named.contains(partition)) {
+            by_subject.entry(words::what(event)).or_default().push(row);
         }
     }
     let moments = |(what, rows): (String, Vec<usize>)| {
@@ -89,7 +91,7 @@ pub(super) fn leaders(past: &Past<'_>, details: &Details) -> Vec<Moment> {
 /// The trouble can have begun with the operations or events of the violation, or when a node that does not start was last ready.
 fn first_row(past: &Past<'_>, details: &Details) -> Option<usize> {
     let (operations, accused) = (details.facts.numbers("operation"), past.trace[past.last()].place);
-    let is_named = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Operation { index, .. } if operations.contains(&(index as u64)));
+    let is_named = |event: &Event| matches!(event.kind, EventKind::Operation { index, .. } if operations.contains(&(index as u64)));
     match details.kind.as_str() {
         "start_fails" | "start_hangs" => {
             past.trace.iter().rposition(|it| it.place == accused && is_ready(it)).or(Some(0))
@@ -99,12 +101,12 @@ fn first_row(past: &Past<'_>, details: &Details) -> Option<usize> {
     }
 }
 
-fn is_loss(event: &TypedEvent<'_>) -> bool {
-    matches!(event.kind, Kind::Disk { change: DiskChange::PowerLoss, .. })
+fn is_loss(event: &Event) -> bool {
+    event.kind.disk_change() == Some(DiskChange::PowerLoss)
 }
 
-fn is_ready(event: &TypedEvent<'_>) -> bool {
-    matches!(event.kind, Kind::State { state: State::Ready, .. })
+fn is_ready(event: &Event) -> bool {
+    matches!(event.kind, EventKind::State(State::Ready))
 }
 
 /// The operations that the violation of a whole server names, and that have no answer: each at its last event.
@@ -112,7 +114,7 @@ pub(super) fn unanswered(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let named = details.facts.numbers("operation").into_iter().filter(|_| kinds::servers::has(&details.kind));
     let last_event = |named: u64| {
         past.trace.iter().enumerate().rev().find_map(|(row, event)| match &event.kind {
-            Kind::Operation { index, operation } if *index as u64 == named => {
+            EventKind::Operation { index, operation } if *index as u64 == named => {
                 Some(Moment::essential(row, words::numbered(*index, operation)))
             }
             _ => None,

@@ -3,8 +3,8 @@
 use crate::check::Details;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
-use crate::trace::typed::{DiskChange, Kind, SnapshotEvent, TypedEvent};
-use crate::trace::words;
+use crate::trace::event::{DiskChange, SnapshotEvent};
+use crate::trace::{Event, words};
 
 /// The last event of each kind on the accused node. Snapshots are routine, so most violations get only an install.
 pub(super) fn of_accused(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -18,9 +18,8 @@ pub(super) fn of_accused(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     // A later event of an install says more than an earlier one.
     let install = [E::Downloading, E::Abandoned, E::KeepsLog, E::Installing, E::Installed].map(last).into_iter().max();
     let install = install.flatten();
-    let is_append = |event: &TypedEvent<'_>| {
-        matches!(event.kind, Kind::Disk { change: DiskChange::LogWritten, .. }) && event.place == violation.place
-    };
+    let is_append =
+        |event: &Event| event.kind.disk_change() == Some(DiskChange::LogWritten) && event.place == violation.place;
     let (weight, rows) = match install {
         _ if is_about_snapshots => {
             (Weight::Essential, vec![install, last(E::Saved), last(E::Restored), last(E::Cleaned)])

@@ -2,12 +2,11 @@
 
 use crate::check::{Details, Fact, kinds};
 use crate::report::story::remedy::fill;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, words};
+use crate::trace::{Event, EventKind, words};
 
 /// The promise in the violation, and the part of it that a power loss would leave; `None` for other violations.
 pub fn at_stake(details: &Details, events: &[Event]) -> Option<String> {
-    let violation = events.iter().map(TypedEvent::of).rfind(|event| matches!(event.kind, Kind::Violated(_)))?;
+    let violation = events.iter().rfind(|event| matches!(event.kind, EventKind::Violated(_)))?;
     fill(kinds::explanation(&details.kind)?.stake?, |name| {
         Some(match details.facts.get(name) {
             _ if name == "place" => words::place(violation.place),

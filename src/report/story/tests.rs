@@ -7,14 +7,16 @@ use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, text};
 use crate::time::Instant;
+use crate::trace::event::{Message, State, Violation, Voters};
 use crate::trace::states::{Change, Configuration, NodeChange, NodeSet, NodeStates};
 use crate::trace::{Event, EventId, EventKind, Place};
 
 /// The report of node 0, which starts, makes these changes, and gets these messages. The one of the index `cause` leads to a violation.
-fn report(changes: &[Change], messages: &[&str], cause: u64) -> String {
-    let start = EventKind::State { what: "follower@2 end=5".into() };
-    let arrivals = messages.iter().map(|&what| (None, EventKind::Received { from: Place::Node(1), what: what.into() }));
-    let violation = EventKind::Violated { property: "said_only_durable", message: String::new() };
+fn report(changes: &[Change], messages: &[Message], cause: u64) -> String {
+    let start = EventKind::State(State::Role { role: RoleKind::Follower, epoch: Epoch(2), log_end: Some(Offset(5)) });
+    let arrivals =
+        messages.iter().cloned().map(|message| (None, EventKind::Received { from: Place::Node(1), message }));
+    let violation = EventKind::Violated(Violation::new("said_only_durable", String::new()));
     let kinds = [(None, start)].into_iter().chain(arrivals).chain([(Some(EventId(cause + 1)), violation)]);
     let event = |(id, (cause, kind))| Event {
         id: EventId(id),
@@ -32,34 +34,37 @@ fn report(changes: &[Change], messages: &[&str], cause: u64) -> String {
 
 #[test]
 fn both_copies_of_a_message_are_named_whichever_is_the_cause() {
-    let messages = ["Append@2 4..5", "Append@2 5..5", "Append@2 4..5"];
+    let messages = ["Append@2 4..5", "Append@2 5..5", "Append@2 4..5"].map(Message::described);
     for told in [0, 2].map(|cause| report(&[], &messages, cause)) {
         assert!(told.contains("1s  n0  gets from n1: Append@2 4..5\n"), "{told}");
         assert!(told.contains("3s  n0  gets from n1 again: Append@2 4..5 (2 times so far)"), "{told}");
     }
     assert!(!report(&[], &messages, 1).contains("again"));
-    assert!(!report(&[], &["answer to #7, 36 bytes"; 2], 1).contains("again"), "their content is unknown");
+    assert!(
+        !report(&[], &vec![Message::UnreadResponse { correlation: 7, size_bytes: 36 }; 2], 1).contains("again"),
+        "their content is unknown"
+    );
 }
 
 #[test]
 fn a_joint_configuration_is_in_the_story_and_in_the_table() {
     let counted = Configuration { voters: NodeSet(0b100), outgoing: Some(NodeSet(0b111)) };
-    let told = report(&[Change::Voters { counted, by_log: counted }], &["Vote@3 granted"], 0);
+    let told = report(&[Change::Voters { counted, by_log: counted }], &[Message::described("Vote@3 granted")], 0);
     assert_eq!(told.matches("n0 n1 n2 to n2 (joint)").count(), 2, "{told}");
 }
 
 #[test]
 fn a_tail_is_blamed_only_while_the_node_has_it() {
     let kept = Change::TailKept { first: Offset(5), end: Offset(9) };
-    let told = report(&[kept], &["Append@2 5..5"], 0);
+    let told = report(&[kept], &[Message::described("Append@2 5..5")], 0);
     assert!(told.starts_with("the likely cause: node 0 keeps its entries from offset 5 on"), "{told}");
     assert!(told.contains("correct behaviour: node 0 discards its whole log"), "{told}");
-    assert!(!report(&[kept, Change::TailDropped], &["Append@2 5..5"], 0).contains("snapshot"));
+    assert!(!report(&[kept, Change::TailDropped], &[Message::described("Append@2 5..5")], 0).contains("snapshot"));
 }
 
 /// The report of these events of node 0, each with its millisecond and the changes behind it, and of a violation of this kind.
 fn report_of(steps: Vec<(u64, EventKind, Vec<Change>)>, kind: &str, facts: Facts) -> String {
-    let violation = EventKind::Violated { property: "said_only_durable", message: String::new() };
+    let violation = EventKind::Violated(Violation::new("said_only_durable", String::new()));
     let (mut events, mut states) = (Vec::new(), NodeStates::default());
     for (id, (millis, kind, changes)) in (0..).map(EventId).zip(steps.into_iter().chain([(9_000, violation, vec![])])) {
         events.push(Event { id, cause: None, at: Instant(millis * 1_000_000), place: Place::Node(0), kind });
@@ -77,16 +82,17 @@ fn a_commit_is_told_with_the_voters_of_its_step() {
         let counted = Configuration { voters: NodeSet(nodes), outgoing: None };
         Change::Voters { counted, by_log: counted }
     };
-    let (epoch, state) = (Epoch(1), |what: &str| EventKind::State { what: what.into() });
+    let (epoch, set) = (Epoch(1), Voters { nodes: vec![0, 1, 2], offset: Some(Offset(5)) });
+    let leads = State::Role { role: RoleKind::Leader, epoch, log_end: Some(Offset(5)) };
     let steps = vec![
         (
             1,
             EventKind::Note(Note::Became { role: RoleKind::Leader, epoch, leader: Some(ReplicaId(0)) }),
             vec![voters(0b11)],
         ),
-        (2, state("leader@1 end=5"), vec![Change::Appended { epoch, first: Offset(0), end: Offset(5) }]),
+        (2, EventKind::State(leads), vec![Change::Appended { epoch, first: Offset(0), end: Offset(5) }]),
         (3, EventKind::Note(Note::HighWatermark { to: Offset(5) }), vec![]),
-        (3, state("has the voters n0, n1, n2, from offset 5"), vec![voters(0b111)]),
+        (3, EventKind::State(State::Voters { voters: set, former: vec![] }), vec![voters(0b111)]),
         (3, EventKind::Tick, vec![voters(0b101)]),
     ];
     let told =
@@ -99,7 +105,8 @@ fn a_commit_is_told_with_the_voters_of_its_step() {
 
 #[test]
 fn too_many_steps_are_counted_by_their_source() {
-    let ping = |millis| (millis, EventKind::Received { from: Place::Node(1), what: "ping".into() }, vec![]);
+    let ping =
+        |millis| (millis, EventKind::Received { from: Place::Node(1), message: Message::described("ping") }, vec![]);
     let steps = vec![ping(900), ping(1_000), (1_001, EventKind::Tick, vec![]), ping(1_002), ping(2_000)];
     let told = report_of(steps, "too_many_steps", Facts::default());
     assert!(

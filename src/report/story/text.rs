@@ -7,15 +7,13 @@ use crate::report::story::past::Past;
 use crate::report::story::{Story, causes, logs, picture, voters, waits};
 use crate::text::plain;
 use crate::trace::core_log::LogLine;
-use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, Place, words};
+use crate::trace::{Event, EventKind, Place, words};
 
 /// The story in lines; `events` is the trace from which it was made.
 pub fn lines(story: &Story, events: &[Event]) -> String {
-    let events = TypedEvent::all(events);
     let before = &events[..story.moments.last().map_or(0, |last| last.row + 1)];
     let voters = |node| voters::on_node(before, node).map(|voters| voters.to_string());
-    moments(story, &events) + &nodes(story, voters) + &remedy(story)
+    moments(story, events) + &nodes(story, voters) + &remedy(story)
 }
 
 /// The same with the logs of the nodes. A failure of progress begins with the requests that each node repeats.
@@ -25,7 +23,7 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
         let names = [name].into_iter().chain(std::iter::repeat(String::new()));
         names.zip(sentences).map(|(name, sentence)| [name, plain::line(sentence)])
     });
-    let (waiters, moments) = (table(waiters.collect()), moments(story, &past.trace));
+    let (waiters, moments) = (table(waiters.collect()), moments(story, past.trace));
     let told = match waiters.is_empty() {
         // A whole server shows no state.
         true if story.beliefs.iter().all(|belief| belief.epoch.or(belief.end).is_none()) => moments,
@@ -50,7 +48,7 @@ pub(crate) fn of_subjects(logged: &[(usize, String)], log: &[LogLine], focus: &F
     if names.is_empty() { names } else { format!("{lines}\n{}\n", plain::line(format!("subjects: {names}"))) }
 }
 
-fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {
+fn moments(story: &Story, events: &[Event]) -> String {
     let rows = story.moments.iter().map(|moment| {
         let event = &events[moment.row];
         let (place, what) =
@@ -62,10 +60,10 @@ fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {
 
 /// A fault that hits one node stands beside this node, and its sentence loses the name. `None` for other events, and if the story
 /// has a sentence of its own for the fault.
-pub(crate) fn beside_node(kind: &Kind<'_>, sentence: &str) -> Option<(Place, String)> {
-    let Kind::Fault(fault) = kind else { return None };
-    let node = fault.node.filter(|_| fault.text.to_string() == sentence)?;
-    Some((Place::Node(node), fault.without_node().to_string()))
+pub(crate) fn beside_node(kind: &EventKind, sentence: &str) -> Option<(Place, String)> {
+    let EventKind::Fault(fault) = kind else { return None };
+    let node = fault.node.filter(|_| fault.to_string() == sentence)?;
+    Some((Place::Node(node), fault.deed.to_string()))
 }
 
 fn nodes(story: &Story, voters: impl Fn(u32) -> Option<String>) -> String {

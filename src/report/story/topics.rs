@@ -3,14 +3,15 @@
 use crate::check::Details;
 use crate::report::story::Moment;
 use crate::report::story::past::Past;
-use crate::trace::typed::{Kind, State};
+use crate::trace::EventKind;
+use crate::trace::event::State;
 
 /// The topic events that the violation names, in their order.
 pub(super) fn events(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let named = details.facts.numbers("event");
     let moment = |row: usize| match &past.trace[row].kind {
-        Kind::State { state: State::TopicEvent { number }, text } if named.contains(number) => {
-            Some(Moment::essential(row, text.without_number().to_owned()))
+        EventKind::State(State::TopicEvent { number, words }) if named.contains(number) => {
+            Some(Moment::essential(row, words.clone()))
         }
         _ => None,
     };

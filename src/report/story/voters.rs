@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::check::Details;
 use crate::report::story::past::{self, Past};
 use crate::report::story::{Moment, Weight, logs};
+use crate::trace::event::{State, Voters};
 use crate::trace::states::{Change, Configuration, NodeSet};
-use crate::trace::typed::{Kind, State, TypedEvent, Voters};
-use crate::trace::{Place, words};
+use crate::trace::{Event, EventKind, Place, words};
 
 /// The last changes of voters, each on its leader, and the last ones on the nodes that the violation names.
 pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -20,10 +20,10 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
         changes.extend(is_new.then_some((row, set)));
     }
     let firsts = changes.iter().rev().take(CHANGES_MAX).map(|(row, _)| *row);
-    let last = |node: u64, is_meant: fn(&Kind<'_>) -> bool| {
+    let last = |node: u64, is_meant: fn(&EventKind) -> bool| {
         past.trace.iter().rposition(|event| past::is_node(event.place, node) && is_meant(&event.kind))
     };
-    let is_new_key = |kind: &Kind<'_>| matches!(kind, Kind::State { state: State::NewKey, .. });
+    let is_new_key = |kind: &EventKind| matches!(kind, EventKind::State(State::NewKey));
     let of_node = |node| [last(node, |kind| kind.voters().is_some()), last(node, is_new_key)];
     let named = details.facts.numbers("node").into_iter().filter(|_| is_about_voters).take(NODES_MAX);
     let accused = if let Place::Node(node) = past.trace[past.last()].place { Some(node.into()) } else { None };
@@ -54,8 +54,7 @@ pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
         }
     }
     let has_ended = |node: u32, row: usize| {
-        let is_end =
-            |event: &TypedEvent<'_>| event.place == Place::Node(node) && matches!(event.kind, Kind::Down { .. });
+        let is_end = |event: &Event| event.place == Place::Node(node) && matches!(event.kind, EventKind::Down { .. });
         past.trace[row..].iter().any(is_end)
     };
     let wrong = last.into_iter().filter(|&(node, (row, counted, by_log))| counted != by_log && !has_ended(node, row));
@@ -65,7 +64,7 @@ pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
 
 /// The event from which on a node has the voters that it has at the event `row`.
 pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment> {
-    let is_meant = |event: &TypedEvent<'_>| event.place == Place::Node(node) && event.kind.voters().is_some();
+    let is_meant = |event: &Event| event.place == Place::Node(node) && event.kind.voters().is_some();
     let row = past.trace[..row].iter().rposition(is_meant)?;
     Some(Moment::essential(row, words::event(&past.trace[row])))
 }
@@ -79,17 +78,18 @@ pub(super) fn counted(past: &Past<'_>, node: u32, row: usize) -> Option<Configur
     let first = sets.next()?;
     sets.find(|other| *other != first)?;
     // A leader may append a voter record and commit with it in one step. The trace has the commit first.
-    let is_in_step = |event: &&TypedEvent<'_>| {
-        event.at == past.trace[row].at && !matches!(event.kind, Kind::Received { .. } | Kind::Tick | Kind::Disk { .. })
+    let is_in_step = |event: &&Event| {
+        event.at == past.trace[row].at
+            && !matches!(event.kind, EventKind::Received { .. } | EventKind::Tick | EventKind::Disk(_))
     };
     let last = row + past.trace[row + 1..].iter().take_while(is_in_step).count();
     Some(logs::at(past, last).get(&node)?.voters?.0)
 }
 
 /// The voters that a node has after these events; `None` if its process has told none.
-pub(super) fn on_node(events: &[TypedEvent<'_>], node: u32) -> Option<NodeSet> {
+pub(super) fn on_node(events: &[Event], node: u32) -> Option<NodeSet> {
     let own = events.iter().rev().filter(|event| event.place == Place::Node(node));
-    let mut of_process = own.take_while(|event| !matches!(event.kind, Kind::Down { .. }));
+    let mut of_process = own.take_while(|event| !matches!(event.kind, EventKind::Down { .. }));
     of_process.find_map(|event| event.kind.voters()).map(|voters| voters.nodes.iter().copied().collect())
 }
 

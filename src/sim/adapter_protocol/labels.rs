@@ -1,6 +1,6 @@
 //! The feature `labels`: a core with its own messages tells the kind of each, and the numbers by which it promises something.
 //!
-//! Traces get a text in place of the bytes. When a message arrives, its label is found again by its bytes.
+//! Traces get the label in place of the bytes. When a message arrives, its label is found again by its bytes.
 
 use std::collections::BTreeMap;
 
@@ -14,6 +14,7 @@ use crate::sim::HostId;
 use crate::sim::adapter_protocol::Rule;
 use crate::sim::adapter_protocol::host::Breach;
 use crate::time::Instant;
+use crate::trace::event::{Message, Rpc};
 
 /// The fields of the output `label`.
 #[derive(Clone, Debug, Deserialize)]
@@ -30,8 +31,8 @@ pub(crate) struct Label {
 /// The labels of a world that later events need.
 #[derive(Debug, Default)]
 pub(crate) struct Labels {
-    /// The text of each message, if the run is recorded.
-    texts: BTreeMap<Bytes, String>,
+    /// The label of each message, if the run is recorded.
+    traced: BTreeMap<Bytes, Message>,
     /// By sender and receiver: the latest messages, and those before them, each by the digest of its bytes.
     sent: BTreeMap<(HostId, HostId), [BTreeMap<u64, Sent>; 2]>,
 }
@@ -54,24 +55,16 @@ impl Label {
     }
 
     /// For the trace: `Vote@4 7@3`, `Vote@4 granted`, `Append@4 7..9 hw=7`, `Append@4 accepted below 9`.
-    pub(crate) fn text(&self) -> String {
+    pub(crate) fn message(&self) -> Message {
         let name = match self.kind.as_str() {
             "vote_request" | "vote_response" => "Vote",
             "pre_vote_request" | "pre_vote_response" => "PreVote",
             "append_request" | "append_response" => "Append",
             other => other,
         };
-        let offsets = match (self.from, self.end, self.last_epoch, self.ok) {
-            (.., Some(false)) => " refused".to_owned(),
-            (_, None, _, Some(true)) => " granted".to_owned(),
-            (_, Some(end), _, Some(true)) => format!(" accepted below {end}"),
-            (Some(from), Some(end), ..) => format!(" {from}..{end}"),
-            (_, Some(end), Some(last_epoch), _) => format!(" {end}@{last_epoch}"),
-            (_, end, ..) => end.filter(|&end| end > 0).map_or(String::new(), |end| format!(" {end}")),
-        };
         let name: String = name.chars().filter(|letter| !letter.is_control()).take(KIND_CHARS_MAX).collect();
-        let epoch = self.epoch.map_or(String::new(), |epoch| format!("@{epoch}"));
-        format!("{name}{epoch}{offsets}{}", self.high_watermark.map_or(String::new(), |to| format!(" hw={to}")))
+        let Label { epoch, ok, from, end, last_epoch, high_watermark, .. } = *self;
+        Message::Rpc(Rpc::Labelled { name, epoch, ok, from, end, last_epoch, high_watermark })
     }
 
     pub(crate) fn content(&self) -> Content {
@@ -95,9 +88,9 @@ impl Label {
 }
 
 impl Labels {
-    /// The text of a message that had a label.
-    pub(crate) fn text(&self, message: &Bytes) -> Option<String> {
-        self.texts.get(message).cloned()
+    /// For the trace: a message that had a label.
+    pub(crate) fn message(&self, bytes: &Bytes) -> Option<Message> {
+        self.traced.get(bytes).cloned()
     }
 
     /// The statement of a message that arrives.
@@ -121,9 +114,9 @@ impl Labels {
         sent.iter().find_map(|sent| sent.get(&digest)).copied()
     }
 
-    /// Keeps the text of a message for the trace of its arrival.
-    pub(crate) fn remember_text(&mut self, message: &Bytes, label: &Label) {
-        self.texts.insert(message.clone(), label.text());
+    /// Keeps the label of a message for the trace of its arrival.
+    pub(crate) fn remember_for_trace(&mut self, message: &Bytes, label: &Label) {
+        self.traced.insert(message.clone(), label.message());
     }
 
     /// Keeps the statement of a message for the judge.
@@ -166,19 +159,17 @@ const KIND_CHARS_MAX: usize = 40;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::trace::typed::{Api, Kind};
-    use crate::trace::{EventKind, Place};
+    use crate::trace::event::Api;
 
     #[test]
-    fn reports_know_a_labelled_message_by_its_text() {
+    fn reports_know_the_api_of_a_labelled_message() {
         for (name, api) in
             [("vote", Api::Vote), ("pre_vote", Api::PreVote), ("append", Api::Append), ("ping", Api::Other)]
         {
             for direction in ["request", "response"] {
                 let fields = serde_json::json!({ "kind": format!("{name}_{direction}"), "epoch": 4, "end": 9 });
                 let label: Label = serde_json::from_value(fields).expect("a label");
-                let sent = EventKind::Sent { to: Place::Node(1), what: label.text() };
-                assert!(matches!(Kind::of(&sent), Kind::Sent { message, .. } if message.api == api), "{sent:?}");
+                assert_eq!(label.message().api(), api, "{label:?}");
             }
         }
     }

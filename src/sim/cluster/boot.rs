@@ -17,7 +17,7 @@ use crate::sim::hosts::{Deferred, State};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::panics::panic_message;
 use crate::sim::scheduled::ClusterEvent;
-use crate::trace::phrase;
+use crate::trace::event::Start;
 
 impl Cluster<'_> {
     /// Starts the process of a node.
@@ -141,7 +141,7 @@ impl Cluster<'_> {
         self.show_recovered(host, shown.start, &discarded);
         let state = &mut self.hosts[host];
         state.marks.on_recovered(&state.disk);
-        self.monitor.on_started(view_of!(self), host, shown.end.0, || phrase::start(shown.end));
+        self.monitor.on_started(view_of!(self), host, shown.end.0, || Start::Log { end: shown.end });
         self.monitor.read_initial_voters(view_of!(self), host);
         self.monitor.run_judge_mut().read_queued_voters(view_of!(self), host, &self.outputs);
         if let Some(view) = self.hosts[host].view() {

@@ -13,6 +13,7 @@ use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Answer, Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
 use crate::sim::net::{Acceptor, Arrival, Packet};
+use crate::trace::event::{Act, Deed};
 
 impl Cluster<'_> {
     /// Carries out an output of a client, the operator or the examiner.
@@ -78,7 +79,7 @@ impl Cluster<'_> {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.
             self.network.close(context!(self), arrival.host, arrival.connection);
             let client = self.clients.number(arrival.host);
-            let what = || format!("the connection of c{client} is reset, and an answer is lost with it");
+            let what = || Act::of(Deed::AnswerLost { client: client as u32 });
             self.faults.counts.add_described(Fault::Reset, what);
             arrival.parcel = Packet::Closed;
         }
@@ -124,6 +125,7 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::sim::runner::{RunOptions, run};
     use crate::trace::EventKind;
+    use crate::trace::event::Api;
     use crate::trace::recorder::Trace;
 
     #[test]
@@ -139,7 +141,7 @@ mod tests {
             assert_eq!(outcome.verdict, Verdict::Passed, "Fetch {version}");
             let has = |is_it: fn(&EventKind) -> bool| outcome.trace.iter().any(|event| is_it(&event.kind));
             assert!(has(|kind| matches!(kind, EventKind::Note(Note::Became { role: RoleKind::Leader, .. }))));
-            assert!(!has(|kind| matches!(kind, EventKind::Sent { what, .. } if what.starts_with("PreVote"))));
+            assert!(!has(|kind| matches!(kind, EventKind::Sent { message, .. } if message.api() == Api::PreVote)));
         }
     }
 }

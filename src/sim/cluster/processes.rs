@@ -19,7 +19,7 @@ use crate::sim::image::lose_power;
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::net::HostState;
 use crate::sim::scheduled::ClusterEvent;
-use crate::trace::phrase::{AFTER_POWER_LOSS, NodeFault};
+use crate::trace::event::{Act, Deed};
 
 impl Cluster<'_> {
     /// Ends a process by a kill or a power loss. Returns the time until it starts again, unless a step must start it.
@@ -57,13 +57,12 @@ impl Cluster<'_> {
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
         for kind in loss.kinds {
-            self.faults.counts.add_described(kind, || NodeFault::UnorderedLoss.on(host.0));
+            self.faults.counts.add_described(kind, || Act::on(host.0, Deed::UnorderedLoss));
         }
         self.went_down(hooks, host, HostState::Dark);
         let trees = self.hosts[host].disk.tree.as_ref().zip(before);
         if let Some(losses) = trees.map(|(tree, before)| tree.losses_since(&before)).filter(|it| !it.is_empty()) {
-            let what = format!("{AFTER_POWER_LOSS}{}", losses.join("; "));
-            self.monitor.record_losses(view_of!(self), host, what);
+            self.monitor.record_losses(view_of!(self), host, losses);
         }
     }
 
@@ -134,7 +133,7 @@ impl Cluster<'_> {
             return;
         }
         let incarnation = state.incarnation;
-        self.note(|| NodeFault::PauseEnd.on(host.0));
+        self.note(|| Act::on(host.0, Deed::Continues));
         let state = &mut self.hosts[host];
         state.work.continues(self.now);
         for waiting in std::mem::take(&mut state.waiting) {

@@ -19,7 +19,7 @@ use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::monitor::coverage::Situation;
-use crate::trace::phrase::SnapshotEvent;
+use crate::trace::event::{SnapshotEvent, State};
 
 impl Cluster<'_> {
     /// Handles a note of any core, before the outputs of its step are carried out.
@@ -46,7 +46,7 @@ impl Cluster<'_> {
             _ => {}
         }
         self.hosts[host].follow_damage_note(event);
-        self.record_text(host, || event.text(&details(&note)));
+        self.record_state(host, || state_of(event, &note));
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }
 
@@ -122,22 +122,28 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
     }
 }
 
-/// For the trace: the snapshot or the offset that a note is about.
-fn details(note: &SnapshotNote) -> String {
+/// The event of a note in the trace.
+fn state_of(event: SnapshotEvent, note: &SnapshotNote) -> State {
     use SnapshotNote as N;
-    match note {
-        N::Saved { id, bytes } | N::Installed { id, bytes, .. } => format!("{}, {bytes} bytes", named(*id)),
-        N::Abandoned { id, why } => format!("{}: {why}", named(*id)),
-        N::Downloading { id } | N::Installing { id } | N::Restored { id, .. } | N::KeepsLog { id } => named(*id),
+    let of_snapshot = |id: SnapshotId, size_bytes, why| State::Snapshot {
+        event,
+        offset: id.end,
+        epoch: Some(id.epoch),
+        size_bytes,
+        why,
+    };
+    match *note {
+        N::Saved { id, bytes } | N::Installed { id, bytes, .. } => of_snapshot(id, Some(bytes), None),
+        N::Abandoned { id, ref why } => of_snapshot(id, None, Some(why.clone())),
+        N::Downloading { id }
+        | N::Installing { id }
+        | N::Restored { id, .. }
+        | N::KeepsLog { id }
+        | N::DamagedSnapshot { id, .. } => of_snapshot(id, None, None),
         N::Cleaned { start: offset } | N::Damaged { from: offset } | N::IndexesRebuilt { base: offset } => {
-            offset.to_string()
+            State::Snapshot { event, offset, epoch: None, size_bytes: None, why: None }
         }
-        N::DamagedSnapshot { id, .. } => named(*id),
     }
-}
-
-fn named(id: SnapshotId) -> String {
-    format!("{}@{}", id.end, id.epoch)
 }
 
 const SHORT_VERIFY_PAUSE: Duration = Duration::from_millis(10);

@@ -16,8 +16,7 @@ use crate::sim::limits::{SLOW_READ, delay_max};
 use crate::sim::monitor::audit::{TRUNCATIONS_BETWEEN_AUDITS, audited_once_in};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::scheduled::ClusterEvent;
-use crate::text::plain::rounded;
-use crate::trace::phrase;
+use crate::trace::event::{Act, Deed};
 
 impl Cluster<'_> {
     pub(super) fn kick_disk(&mut self, hooks: &mut impl Hooks, host: HostId) {
@@ -56,7 +55,7 @@ impl Cluster<'_> {
                     && let Some(more) = stream.maybe((slow, 40), 5_000_000, 400_000_000)
                 {
                     takes += more;
-                    let what = || format!("a sync of n{} takes {:?}", host.0, rounded(Duration::from_nanos(takes)));
+                    let what = || Act::of(Deed::SyncTakes { node: host.0, takes: Duration::from_nanos(takes) });
                     self.faults.counts.add_described(Fault::SlowSync, what);
                 }
                 takes + self.impairment_slows_sync(host)
@@ -125,8 +124,7 @@ impl Cluster<'_> {
         self.monitor.run_judge_mut().show_file_operation(view_of!(self), host, op);
         let state = &mut self.hosts[host];
         self.monitor.coverage_mut().count_situation(Situation::FileOperation(op, &state.disk));
-        let remark =
-            if self.monitor.recorder().is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
+        let is_cleaning = self.monitor.recorder().is_on() && state.disk.is_cleaning(op);
         match (op, state.foreign_mut().and_then(|node| node.disk.background_syncs.next_covers())) {
             (&FileOp::Sync { file }, Some(bytes)) => state.disk.sync_first(bytes, file),
             _ => state.disk.carry_out(op),
@@ -136,7 +134,7 @@ impl Cluster<'_> {
         state.marks.follow_snapshots(&state.disk, committed);
         state.marks.share(committed);
         self.hosts[host].follow_damage(op);
-        self.monitor.record_file_op(view_of!(self), host, op, remark);
+        self.monitor.record_file_op(view_of!(self), host, op, is_cleaning);
         self.follow_entries(host, op);
         self.monitor.record_log(view_of!(self), host);
         self.show_snapshot_files(host);

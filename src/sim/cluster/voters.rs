@@ -7,7 +7,7 @@ use crate::raft::VoterNote;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::monitor::coverage::{Situation, VoterMark};
-use crate::trace::phrase;
+use crate::trace::event::{Act, State};
 
 impl Cluster<'_> {
     /// Removes the static list of a node that is about to start, if that is safe and the seed says so.
@@ -19,7 +19,7 @@ impl Cluster<'_> {
         if self.all_voters_have_upgraded() && Prng::new(self.plan.seed, Digest::of(name.as_bytes())).chance(1, 2) {
             self.hosts[host].identity.has_list = false;
             self.monitor.coverage_mut().count_situation(Situation::Voters(VoterMark::ListRemoved));
-            self.note(|| format!("n{} gets bootstrap servers in place of its static list", host.0));
+            self.note(|| Act::remark_on(host.0, "gets bootstrap servers in place of its static list"));
         }
     }
 
@@ -38,7 +38,7 @@ impl Cluster<'_> {
 
     /// Handles a note of kraftbed's own node.
     pub(super) fn voters_noted(&mut self, host: HostId, note: VoterNote) {
-        let what = phrase::voters::note(&note);
+        let state = State::of_voter_note(&note);
         match note {
             VoterNote::Changed { offset, .. } => {
                 let earlier = std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset);
@@ -58,8 +58,8 @@ impl Cluster<'_> {
             }
             _ => {}
         }
-        if let Some(what) = what {
-            self.record_text(host, || what);
+        if let Some(state) = state {
+            self.record_state(host, || state);
         }
     }
 

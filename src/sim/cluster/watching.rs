@@ -12,6 +12,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::monitor::{Demand, Monitor};
+use crate::trace::event::{Act, State};
 
 impl Cluster<'_> {
     /// Shows the judge what happened on a host, or on none.
@@ -41,8 +42,8 @@ impl Cluster<'_> {
     }
 
     /// Records an act of the simulator that is no fault, as the cause of the next events.
-    pub(crate) fn note(&mut self, what: impl FnOnce() -> String) {
-        self.monitor.record_fault(self.now, None, what);
+    pub(crate) fn note(&mut self, act: impl FnOnce() -> Act) {
+        self.monitor.record_fault(self.now, None, act);
     }
 
     /// Lets the monitor judge a demand of the scenario. Returns whether the run fails.
@@ -74,8 +75,8 @@ impl Cluster<'_> {
 
     /// Records the faults that links and disks have drawn in the last event.
     pub(super) fn record_faults(&mut self) {
-        for (kind, what) in self.faults.counts.take_descriptions() {
-            self.monitor.record_drawn_fault(self.now, kind, what);
+        for (kind, act) in self.faults.counts.take_descriptions() {
+            self.monitor.record_drawn_fault(self.now, kind, act);
         }
     }
 
@@ -104,8 +105,8 @@ impl Cluster<'_> {
         self.monitor.show_findings(view_of!(self), host, findings);
     }
 
-    /// Records a sentence about a node or a client.
-    pub(super) fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
-        self.monitor.record_text(view_of!(self), host, what);
+    /// Records a change of a node or a client.
+    pub(super) fn record_state(&mut self, host: HostId, state: impl FnOnce() -> State) {
+        self.monitor.record_state(view_of!(self), host, state);
     }
 }

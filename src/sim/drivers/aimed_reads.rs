@@ -13,6 +13,7 @@ use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::adapter_protocol::declared::Promise;
 use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::cluster::Cluster;
+use crate::trace::event::Act;
 
 /// The acknowledged appends, which every such read must find.
 #[derive(Debug, Default)]
@@ -60,7 +61,9 @@ impl AimedReads {
 
     fn announce_read(&mut self, cluster: &mut Cluster<'_>, host: HostId) -> OwnRequest {
         let known = self.end;
-        cluster.note(|| format!("n{} gets a read, after an append at offset {} was acknowledged", host.0, known.0 - 1));
+        cluster.note(|| {
+            Act::remark_on(host.0, format!("gets a read, after an append at offset {} was acknowledged", known.0 - 1))
+        });
         OwnRequest::AimedRead { known }
     }
 }

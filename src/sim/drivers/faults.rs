@@ -14,6 +14,7 @@ use crate::sim::drivers::nemesis::nemesis::Delayed;
 use crate::sim::drivers::planned_crashes::is_of_step;
 use crate::sim::drivers::script::effects;
 use crate::sim::hosts::PlannedRestart;
+use crate::trace::event::Act;
 
 impl Drivers {
     /// Injects one random fault, and schedules the next.
@@ -46,7 +47,7 @@ impl Drivers {
         for host in cluster.roster().nodes() {
             let Some((kind, restart)) = self.planned_crashes.take_overdue(cluster.now(), host) else { continue };
             let lasting = if let PlannedRestart::After(lasting) = restart { Some(lasting) } else { None };
-            cluster.note(|| format!("n{} has not reached the moment in `during` within `at_most`", host.0));
+            cluster.note(|| Act::remark_on(host.0, "has not reached the moment in `during` within `at_most`"));
             self.script.missed.on_planned_crash(host);
             let timing = Timing { during: None, lasting };
             let effect = effects::crash(cluster, &mut self.planned_crashes, host, kind, timing);

@@ -25,6 +25,7 @@ use crate::sim::hosts::{Host, PauseCause, PlannedRestart};
 use crate::sim::monitor::Demand;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
+use crate::trace::event::Act;
 
 impl Drivers {
     /// Starts all nodes and clients, the script and the nemesis.
@@ -137,7 +138,7 @@ impl Drivers {
         // A server may stop serving after a disk error, and an operator then restarts it.
         for host in cluster.roster().nodes() {
             if has_had_time(cluster) && cluster.hosts()[host].has_got_disk_error() {
-                let source = Source::LastPhase(format!("n{} is restarted, because it has got a disk error", host.0));
+                let source = Source::LastPhase(Act::remark_on(host.0, "is restarted, because it has got a disk error"));
                 let restart = PlannedRestart::After(PHASE_POLL);
                 cluster.inject(self, source, Effect::Crash { host, kind: Fault::Kill, restart });
             }
@@ -158,7 +159,7 @@ impl Drivers {
 
     /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
     fn heal_cluster(&mut self, cluster: &mut Cluster<'_>) {
-        cluster.note(|| "the faults are over".to_owned());
+        cluster.note(|| Act::remark([], "the faults are over"));
         let now = cluster.now();
         cluster.timeline_mut().add_end_of_faults(now);
         self.ending.judge_leader_changes(cluster, &self.script);
@@ -217,7 +218,7 @@ impl Drivers {
 
     fn stop_for_correction(&mut self, cluster: &mut Cluster<'_>, host: HostId, correction: &str) {
         if cluster.hosts()[host].is_started() {
-            let source = Source::LastPhase(format!("n{} restarts with {correction}", host.0));
+            let source = Source::LastPhase(Act::remark_on(host.0, format!("restarts with {correction}")));
             cluster.inject(self, source, Effect::Crash { host, kind: Fault::Kill, restart: PlannedRestart::ByStep });
         }
     }

@@ -23,7 +23,7 @@ use crate::sim::disk::Disk;
 use crate::sim::hosts::{CrashMoment, Host, PlannedRestart};
 use crate::sim::image::unsynced_sectors;
 use crate::time::Instant;
-use crate::trace::phrase;
+use crate::trace::event::{BetweenOperations, DiskOperation};
 
 /// The crashes that wait.
 #[derive(Debug)]
@@ -163,12 +163,12 @@ impl PlannedCrashes {
         stop.fitted += u64::from(has_fitted);
         let PlannedStop { kind, moment, restart, planned_at, .. } =
             self.stops[host.index()].take_if(|stop| stop.fitted == stop.moment.nth)?;
-        let words = |kind: Operation, op: &FileOp| match (kind, files_of(op).next()) {
-            (Operation::Create, Some(file)) => format!("create {}", path(file)),
-            _ => phrase::file_op(op, path),
+        let event = |kind: Operation, op: &FileOp| match (kind, files_of(op).next()) {
+            (Operation::Create, Some(file)) => DiskOperation::Create { file: path(file) },
+            _ => DiskOperation::of(op, path),
         };
-        let words = phrase::stop(last.map(|(_, kind, _, op)| words(kind, &op)), &words(next, op));
-        Some(Box::new(Stop { host, kind, restart, moment, planned_at, next, words }))
+        let between = BetweenOperations { last: last.map(|(_, kind, _, op)| event(kind, &op)), next: event(next, op) };
+        Some(Box::new(Stop { host, kind, restart, moment, planned_at, next, between }))
     }
 
     /// Draws whether a random kill or power loss hits the download that begins, or its install.

@@ -7,13 +7,15 @@ use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
 use crate::protocol::codec::RequestStart;
-use crate::protocol::{Api, ConnectionId, errors};
+use crate::protocol::{Api, ConnectionId};
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
+use crate::sim::monitor::contents::error_name;
 use crate::sim::monitor::peer_requests::{PeerMessage, PeerRequests};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
+use crate::trace::event::{Message, Rpc};
 
 /// A request that has reached a node, which has not answered it.
 #[derive(Debug)]
@@ -109,18 +111,22 @@ fn is_open(cluster: &ClusterView<'_>, arrived: &ArrivedChange) -> bool {
 
 impl PeerRequests {
     /// For the trace: `AddRaftVoter n3`, or else as [`PeerMessage::describe`].
-    pub(crate) fn describe_request(&self, frame: &Bytes) -> String {
+    pub(crate) fn describe_request(&self, frame: &Bytes) -> Message {
         match read(frame, &self.names) {
-            Some((api, _, VoterChange::Add { key, .. } | VoterChange::Remove { key })) => format!("{api} n{}", key.id),
-            Some((api, _, VoterChange::Upgrade { level, .. })) => format!("{api} kraft.version={level}"),
+            Some((api, _, VoterChange::Add { key, .. } | VoterChange::Remove { key })) => {
+                Message::Rpc(Rpc::VoterChange { api: api.to_string(), voter: key.id.0 })
+            }
+            Some((api, _, VoterChange::Upgrade { level, .. })) => {
+                Message::Rpc(Rpc::Upgrade { api: api.to_string(), kraft_version: level })
+            }
             _ => PeerMessage::Nothing.describe(frame),
         }
     }
 }
 
 /// For the trace: `AddRaftVoter done`, or `AddRaftVoter DuplicateVoter`.
-pub(crate) fn describe_outcome(api: Api, error: i16) -> String {
-    format!("{api} {}", if error == errors::NONE { "done".to_owned() } else { errors::name(error) })
+pub(crate) fn describe_outcome(api: Api, error: i16) -> Message {
+    Message::Rpc(Rpc::ChangeOutcome { api: api.to_string(), error: error_name(error) })
 }
 
 fn read(frame: &Bytes, names: &Names) -> Option<(Api, RequestStart, VoterChange)> {

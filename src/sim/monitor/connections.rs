@@ -10,7 +10,7 @@ use crate::sim::HostId;
 use crate::sim::hosts::config::connects_max;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
-use crate::trace::phrase;
+use crate::trace::event::{State, Tally};
 
 /// The attempts of one node in the current second.
 #[derive(Debug, Default)]
@@ -45,8 +45,8 @@ impl Monitor {
         let is_busiest = total > attempts.most;
         attempts.most = attempts.most.max(total);
         if is_busiest && total > connects_max(cluster.plan) {
-            let text = phrase::connections(since, counts);
-            self.record_text(cluster, host, || text);
+            let tally = Tally::of(since, counts);
+            self.record_state(cluster, host, || State::Connections(tally));
         }
     }
 

@@ -15,7 +15,7 @@ use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
-use crate::trace::phrase::SnapshotEvent;
+use crate::trace::event::SnapshotEvent;
 
 /// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
 pub(crate) const RUN_WITH_FETCH: &str = "saved_and_fetched_in_run";

@@ -17,11 +17,13 @@ use crate::raft::RoleKind;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::sim::HostId;
 use crate::sim::monitor::client_frames::{self, ToClient};
+use crate::sim::monitor::contents;
 use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
+use crate::trace::Place;
+use crate::trace::event::Message;
 use crate::trace::states::{Purpose, Wait};
-use crate::trace::{Place, phrase};
 
 /// The requests of the running processes.
 #[derive(Debug, Default)]
@@ -51,7 +53,8 @@ struct Exchange {
 #[derive(Clone, Copy, Debug)]
 struct Sent {
     at: Instant,
-    correlation: Option<i32>,
+    /// `None` unless the request is one of Kafka's protocol.
+    start: Option<RequestStart>,
     of_client: Option<ClientRequest>,
 }
 
@@ -74,7 +77,7 @@ pub(crate) enum Answer {
 impl Exchanges {
     /// A request leaves.
     pub fn on_request(&mut self, route: Route, now: Instant, text: &str, ballot: Option<Ballot>) {
-        self.enter(route, Sent { at: now, correlation: None, of_client: None }, text, ballot);
+        self.enter(route, Sent { at: now, start: None, of_client: None }, text, ballot);
     }
 
     /// The receiver answers a request.
@@ -106,20 +109,22 @@ impl Exchanges {
     fn find(&self, from: HostId, to: HostId, correlation: i32) -> Option<(Route, Sent)> {
         let between = self.0.iter().filter(|(route, _)| (route.from, route.to) == (from, Some(to)));
         let all = between.flat_map(|(route, exchange)| exchange.sent.iter().map(move |sent| (route, *sent)));
-        let found = all.filter(|(_, sent)| sent.correlation == Some(correlation)).max_by_key(|(_, sent)| sent.at);
+        let found = all
+            .filter(|(_, sent)| sent.start.is_some_and(|start| start.correlation == correlation))
+            .max_by_key(|(_, sent)| sent.at);
         found.map(|(route, sent)| (route.clone(), sent))
     }
 
-    /// Follows a request of Kafka's protocol, and returns its text for the trace.
+    /// Follows a request of Kafka's protocol, and returns it for the trace.
     pub(super) fn follow_request(
         &mut self,
         cluster: &ClusterView<'_>,
         (from, to): (HostId, Option<HostId>),
         frame: &Bytes,
         heard: &PeerMessage,
-        text: String,
-    ) -> String {
-        let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return text };
+        message: Message,
+    ) -> Message {
+        let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return message };
         let name = request_name(cluster, start.key);
         let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
         let (purpose, ballot) = match request {
@@ -129,33 +134,35 @@ impl Exchanges {
             }
             _ => (Purpose::Other, None),
         };
-        let text = if speaks_kafka(cluster) { text } else { phrase::client_request(name, start.correlation) };
+        let unnamed =
+            || Message::Request { name: name.to_owned(), version: None, correlation: start.correlation, content: None };
+        let message = if speaks_kafka(cluster) { message } else { unnamed() };
         let of_client = (from.index() >= cluster.hosts.len()).then(|| client_frames::request(frame)).flatten();
-        let sent = Sent { at: cluster.now, correlation: Some(start.correlation), of_client };
-        let shown = if phrase::request_correlation(&text).is_some() { name } else { &text };
-        self.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
-        text
+        let sent = Sent { at: cluster.now, start: Some(start), of_client };
+        let shown = if message.correlation().is_some() { name.to_owned() } else { message.to_string() };
+        self.enter(Route { from, to, purpose, name: name.to_owned() }, sent, &shown, ballot);
+        message
     }
 
-    /// Follows a response of Kafka's protocol, and returns its text for the trace. `text` is that of a decoded response.
+    /// Follows a response of Kafka's protocol, and returns it for the trace. `message` is set if it was decoded already.
     pub(super) fn follow_response(
         &mut self,
         cluster: &ClusterView<'_>,
         (from, to): (HostId, Option<HostId>),
         frame: &Bytes,
         heard: &PeerMessage,
-        text: Option<String>,
-    ) -> String {
+        message: Option<Message>,
+    ) -> Message {
         let correlation = frame.first_chunk().map(|number| i32::from_be_bytes(*number));
         let asked = to.zip(correlation).and_then(|(to, number)| self.find(to, from, number));
         let (Some((route, sent)), Some(correlation)) = (asked, correlation) else {
-            return text.unwrap_or_else(|| describe_answer(frame));
+            return message.unwrap_or_else(|| describe_answer(frame));
         };
         let error = sent.of_client.and_then(|request| ToClient(frame).read(&request)).map(|response| response.error);
         let error = error.filter(|error| *error != errors::NONE);
         let error = error.map(|error| if speaks_kafka(cluster) { errors::name(error) } else { "an error".to_owned() });
         let decoded = if let PeerMessage::Answered(_, it) = heard { Some((&it.body, it.error)) } else { None };
-        let answer = match (decoded, &text, &error) {
+        let answer = match (decoded, &message.as_ref().map(Message::to_string), &error) {
             (Some((ResponseBody::Vote { granted }, ErrorCode::None)), ..) => {
                 self.vote_answer(cluster, &route, *granted)
             }
@@ -163,7 +170,11 @@ impl Exchanges {
             _ => Answer::Served,
         };
         self.on_answer(&route, cluster.now, answer);
-        text.unwrap_or_else(|| phrase::named_response(&route.name, correlation, error))
+        message.unwrap_or_else(|| {
+            let content =
+                sent.start.filter(|_| speaks_kafka(cluster)).and_then(|start| contents::of_response(start, frame));
+            Message::Response { request: route.name, correlation, error, content }
+        })
     }
 
     /// The answer of a voter to the last request on this route.

@@ -14,20 +14,25 @@ use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
-use crate::trace::{EventKind, phrase};
+use crate::trace::EventKind;
+use crate::trace::event::DiskOperation;
 
 impl Monitor {
-    /// Adds an operation to the digest and the trace.
+    /// Adds an operation to the digest and the trace. `is_cleaning` says that a snapshot replaces its file.
     #[inline]
-    pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, remark: &str) {
+    pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, is_cleaning: bool) {
         self.digest.mark(cluster.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
         let place = cluster.hosts.place(host);
         let (foreign_nodes, recorder) = (cluster.cores, &mut self.recorder);
-        let what = || match op {
-            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => phrase::SYNC_NAMES.to_owned(),
-            _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
+        let path = |file| foreign_nodes.path(host, file);
+        let operation = || match op {
+            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => {
+                DiskOperation::SyncDirectory { directory: None }
+            }
+            _ if is_cleaning => DiskOperation::of(op, path).below_snapshot(),
+            _ => DiskOperation::of(op, path),
         };
-        recorder.begin(cluster.now, place, || EventKind::Disk { what: what() + remark });
+        recorder.begin(cluster.now, place, || EventKind::Disk(operation()));
     }
 }
 

@@ -24,7 +24,8 @@ use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::{Arrival, Packet};
-use crate::trace::{EventId, EventKind, Place, phrase};
+use crate::trace::event::{Message, Rpc};
+use crate::trace::{EventId, EventKind, Place};
 
 impl Monitor {
     /// Follows a packet that reaches a node or a client.
@@ -48,8 +49,10 @@ impl Monitor {
         if let Packet::Frame { sent, .. } | Packet::Window { sent, .. } = arrival.parcel {
             let (to, from) = (cluster.hosts.place(arrival.host), cluster.hosts.place(arrival.from));
             self.recorder.caused_by(sent);
-            let what = sent.and_then(|sent| self.recorder.sent_text(sent)).unwrap_or_default();
-            self.recorder.begin(cluster.now, to, || EventKind::Received { from, what });
+            let message = sent.and_then(|sent| self.recorder.sent_message(sent));
+            let unknown = || Message::described("");
+            self.recorder
+                .begin(cluster.now, to, || EventKind::Received { from, message: message.unwrap_or_else(unknown) });
         }
     }
 
@@ -85,13 +88,14 @@ impl Monitor {
         let is_unread = decoded.is_none() && arrival.from.max(arrival.host).index() < cluster.hosts.len();
         let of_snapshot = is_unread.then(|| SnapshotFrame::received(arrival.connection, bytes)).flatten();
         let described = || match (decoded, &of_snapshot) {
-            (Some(DecodedFrame::Request(asked)), _) => phrase::request(&asked.request),
+            (Some(DecodedFrame::Request(asked)), _) => Message::Rpc(Rpc::of_request(&asked.request)),
             (_, Some(frame @ SnapshotFrame::Request(_))) => frame.describe(),
             _ if arrival.connection.is_outbound() => describe_answer(bytes),
-            _ => cluster.cores.labels.text(bytes).unwrap_or_else(|| self.peer_requests.describe_request(bytes)),
+            _ => cluster.cores.labels.message(bytes).unwrap_or_else(|| self.peer_requests.describe_request(bytes)),
         };
-        let what = sent.and_then(|sent| self.recorder.sent_text(sent));
-        self.recorder.begin(cluster.now, to, || EventKind::Received { from, what: what.unwrap_or_else(described) });
+        let message = sent.and_then(|sent| self.recorder.sent_message(sent));
+        self.recorder
+            .begin(cluster.now, to, || EventKind::Received { from, message: message.unwrap_or_else(described) });
         // The clients of a whole server do not speak Kafka's protocol.
         if cluster.cores.evidence.is_of_server() && arrival.from.max(arrival.host).index() >= cluster.hosts.len() {
             return;
@@ -175,13 +179,13 @@ impl Monitor {
             _ => {}
         }
         let sent = self.recorder.is_on().then(|| {
-            let text = match (&of_snapshot, outcome, &heard) {
+            let message = match (&of_snapshot, outcome, &heard) {
                 (Some(frame), ..) => Some(frame.describe()),
                 (_, Some((api, error)), _) => Some(describe_outcome(api, error)),
                 (.., PeerMessage::Nothing) => None,
                 _ => Some(heard.describe(&bytes)),
             };
-            self.record_frame(cluster, host, connection, &bytes, &heard, text)
+            self.record_frame(cluster, host, connection, &bytes, &heard, message)
         });
         Packet::Frame { bytes, sent: sent.flatten(), decoded: heard.into_decoded() }
     }
@@ -211,8 +215,8 @@ impl Monitor {
     ) -> Packet {
         let heard = self.peer_requests.hear(host, connection, &bytes);
         let sent = self.recorder.is_on().then(|| {
-            let text = (!matches!(heard, PeerMessage::Nothing)).then(|| heard.describe(&bytes));
-            self.record_frame(cluster, host, connection, &bytes, &heard, text)
+            let message = (!matches!(heard, PeerMessage::Nothing)).then(|| heard.describe(&bytes));
+            self.record_frame(cluster, host, connection, &bytes, &heard, message)
         });
         let decoded = heard.into_decoded().filter(|_| !connection.is_outbound());
         Packet::Frame { bytes, sent: sent.flatten(), decoded }
@@ -236,7 +240,7 @@ impl Monitor {
         }
     }
 
-    /// Records a frame of Kafka's protocol that leaves a node or a client. `text` is its content, if that was decoded.
+    /// Records a frame of Kafka's protocol that leaves a node or a client. `message` is set if it was decoded already.
     #[cold]
     fn record_frame(
         &mut self,
@@ -245,17 +249,17 @@ impl Monitor {
         connection: ConnectionId,
         frame: &Bytes,
         heard: &PeerMessage,
-        text: Option<String>,
+        message: Option<Message>,
     ) -> Option<EventId> {
         let peer = cluster.network.peer(host, connection);
-        let what = if connection.is_outbound() {
-            let text = text.unwrap_or_else(|| self.peer_requests.describe_request(frame));
-            self.exchanges.follow_request(cluster, (host, peer), frame, heard, text)
+        let message = if connection.is_outbound() {
+            let message = message.unwrap_or_else(|| self.peer_requests.describe_request(frame));
+            self.exchanges.follow_request(cluster, (host, peer), frame, heard, message)
         } else {
-            self.exchanges.follow_response(cluster, (host, peer), frame, heard, text)
+            self.exchanges.follow_response(cluster, (host, peer), frame, heard, message)
         };
         let to = peer.map_or(Place::World, |peer| cluster.hosts.place(peer));
-        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, what })
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, message })
     }
 
     /// Shows the judge a FetchSnapshot to a node, or its response. The exceptions are those of [`Monitor::show_message`].

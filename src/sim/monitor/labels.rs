@@ -82,7 +82,7 @@ impl Monitor {
     pub(crate) fn on_unlabelled(&mut self, now: Instant, (from, to): (HostId, HostId), bytes: &Bytes) {
         if self.recorder.is_on() {
             let route = Route { from, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.exchanges.on_request(route, now, &describe_opaque(bytes), None);
+            self.exchanges.on_request(route, now, &describe_opaque(bytes).to_string(), None);
         }
     }
 }
@@ -102,12 +102,12 @@ impl Exchanges {
             let log = label.last_epoch.map(Epoch).zip(label.end.map(Offset));
             let ballot = label.epoch.zip(log).map(|(epoch, log)| Ballot { epoch: Epoch(epoch), log });
             let route = Route { from: host, to: Some(to), purpose, name };
-            return self.on_request(route, cluster.now, &label.text(), ballot);
+            return self.on_request(route, cluster.now, &label.message().to_string(), ballot);
         }
         let route = Route { from: to, to: Some(host), purpose, name };
         let answer = match (purpose, label.ok) {
             (Purpose::PreVote | Purpose::Vote, Some(is_granted)) => self.vote_answer(cluster, &route, is_granted),
-            _ => Answer::Reaction(format!("answers {}", label.text())),
+            _ => Answer::Reaction(format!("answers {}", label.message())),
         };
         self.on_answer(&route, cluster.now, answer);
     }

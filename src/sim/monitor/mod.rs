@@ -39,6 +39,7 @@ mod change_frames;
 pub(crate) mod circumstances;
 mod client_frames;
 mod connections;
+mod contents;
 mod cores;
 pub(crate) mod coverage;
 mod deliveries;

@@ -11,7 +11,7 @@ use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::HostState;
 use crate::trace::EventKind;
-use crate::trace::phrase::{self, DownCause};
+use crate::trace::event::{DownCause, Start, State};
 
 /// The monitor's knowledge of one node.
 #[derive(Debug, Default)]
@@ -27,19 +27,19 @@ pub(super) struct WatchedNode {
 }
 
 impl Monitor {
-    /// A process takes its first step. `payload` goes into the digest, and the closure gives the text for the trace.
+    /// A process takes its first step. `payload` goes into the digest, and the closure gives its data for the trace.
     pub(crate) fn on_started(
         &mut self,
         cluster: &ClusterView<'_>,
         host: HostId,
         payload: u64,
-        what: impl FnOnce() -> String,
+        start: impl FnOnce() -> Start,
     ) {
         self.nodes[host.index()].last_role = None;
         self.digest.mark(cluster.now, u64::from(host.0), EventClass::Start, payload);
         let incarnation = cluster.hosts[host].starts - 1;
         self.recorder
-            .begin(cluster.now, cluster.hosts.place(host), || EventKind::Started { incarnation, what: what() });
+            .begin(cluster.now, cluster.hosts.place(host), || EventKind::Started { incarnation, start: start() });
     }
 
     /// Looks at a node after a step. Returns its role if that has changed.
@@ -58,7 +58,7 @@ impl Monitor {
             let view = cluster.hosts[host].view().expect("invariant: the node was just seen");
             self.leaders.elected(cluster.now, view.epoch, host);
         }
-        self.record_state(cluster, host);
+        self.record_role(cluster, host);
         Some(role)
     }
 
@@ -69,8 +69,7 @@ impl Monitor {
         self.digest.mark(cluster.now, u64::from(host.0), EventClass::Down, presence as u64);
         let power = presence == HostState::Dark;
         let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
-        self.recorder
-            .record(cluster.now, cluster.hosts.place(host), || EventKind::Down { what: cause.text().to_owned() });
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Down { cause });
         self.run_judge.show(cluster, Some(host), ObservedEvent::Down { power });
     }
 
@@ -82,12 +81,11 @@ impl Monitor {
     }
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.
-    pub(crate) fn record_state(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+    pub(crate) fn record_role(&mut self, cluster: &ClusterView<'_>, host: HostId) {
         let (place, is_end_told) = (cluster.hosts.place(host), cluster.cores.is_log_end_told(host));
         let Some(view) = cluster.hosts[host].view() else { return };
-        self.recorder.record(cluster.now, place, || EventKind::State {
-            what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
-        });
+        let (role, epoch, log_end) = (view.role, view.epoch, is_end_told.then_some(view.log_end));
+        self.recorder.record(cluster.now, place, || EventKind::State(State::Role { role, epoch, log_end }));
     }
 
     /// The timer of a node fires, and causes the next events.

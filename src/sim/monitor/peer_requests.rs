@@ -10,11 +10,13 @@ use crate::check::step::SnapshotFetch;
 use crate::ids::Endpoint;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
-use crate::protocol::ConnectionId;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::{Api, ConnectionId};
 use crate::raft::message::{Request, Response};
 use crate::sim::HostId;
+use crate::sim::monitor::contents;
 use crate::sim::monitor::snapshot_frames::ChunkRequest;
-use crate::trace::phrase;
+use crate::trace::event::{self, Message, Rpc};
 
 /// The requests that were delivered and wait for their answers.
 #[derive(Debug)]
@@ -124,14 +126,14 @@ impl PeerRequests {
 }
 
 impl PeerMessage {
-    /// For the trace: `Fetch 5@3`, `Vote granted`, or what the frame's header says.
-    pub fn describe(&self, frame: &[u8]) -> String {
+    /// For the trace: the decoded message between replicas, or else what the frame itself says.
+    pub fn describe(&self, frame: &Bytes) -> Message {
         match self {
-            PeerMessage::Asked(asked) => phrase::request(&asked.request),
-            PeerMessage::Answered(asked, response) => phrase::response(&asked.request, response),
+            PeerMessage::Asked(asked) => Message::Rpc(Rpc::of_request(&asked.request)),
+            PeerMessage::Answered(asked, response) => Message::Rpc(Rpc::of_response(&asked.request, response)),
             PeerMessage::Nothing => {
-                let text = text_of(frame).or_else(|| peer_request::describe(frame));
-                text.unwrap_or_else(|| describe_answer(frame))
+                let message = text_of(frame).or_else(|| other_request(frame));
+                message.unwrap_or_else(|| describe_answer(frame))
             }
         }
     }
@@ -147,26 +149,36 @@ impl PeerMessage {
 }
 
 /// For the trace: a response, whose frame names the number of its request, and not its API.
-pub fn describe_answer(frame: &[u8]) -> String {
+pub fn describe_answer(frame: &[u8]) -> Message {
+    let size_bytes = frame.len();
     let of_request = || match frame.first_chunk() {
-        Some(number) => phrase::unread_response(i32::from_be_bytes(*number), frame.len()),
-        None => format!("{} bytes", frame.len()),
+        Some(number) => Message::UnreadResponse { correlation: i32::from_be_bytes(*number), size_bytes },
+        None => Message::Unread { size_bytes },
     };
     text_of(frame).unwrap_or_else(of_request)
 }
 
 /// For the trace: a message that only its core understands.
-pub(crate) fn describe_opaque(message: &[u8]) -> String {
-    text_of(message).unwrap_or_else(|| format!("{} bytes", message.len()))
+pub(crate) fn describe_opaque(message: &[u8]) -> Message {
+    text_of(message).unwrap_or(Message::Unread { size_bytes: message.len() })
+}
+
+/// A request that is none of the quorum; `None` if its API is unknown.
+fn other_request(frame: &Bytes) -> Option<Message> {
+    let start @ RequestStart { key, version, correlation } = RequestStart::parse(frame).ok()?;
+    let (name, content) = (Api::find(key)?.to_string(), contents::of_request(start, frame));
+    Some(Message::Request { name, version: Some(version), correlation, content })
 }
 
 /// A message in text form, which other cores may send, cut to the length of a line.
-fn text_of(frame: &[u8]) -> Option<String> {
+fn text_of(frame: &[u8]) -> Option<Message> {
     let text = std::str::from_utf8(frame).ok()?;
     let is_text = !text.is_empty() && !text.contains(char::is_control);
     is_text.then(|| match text.char_indices().nth(TEXT_CHARS_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
+        Some((end, _)) => {
+            Message::Described { api: event::Api::Other, is_opaque: true, words: format!("{}…", &text[..end]) }
+        }
+        None => Message::described(text),
     })
 }
 
@@ -177,21 +189,14 @@ const TEXT_CHARS_MAX: usize = 60;
 mod tests {
     use super::*;
     use crate::ids::{Epoch, ReplicaId};
-    use crate::protocol::Api;
     use crate::raft::message::{BeginQuorumEpochRequest, Request};
     use crate::raft::voters::VoterSet;
-    use crate::trace::typed::Kind;
-    use crate::trace::{EventKind, Place};
     use crate::{node, raft};
 
     #[test]
-    fn reports_know_by_its_text_that_a_message_is_not_shown_whole() {
+    fn reports_know_that_a_message_is_not_shown_whole() {
         for (bytes, is_opaque) in [(&[0, 1][..], true), (&[b'a'; TEXT_CHARS_MAX + 1], true), (b"ping", false)] {
-            let sent = EventKind::Sent { to: Place::Node(1), what: describe_opaque(bytes) };
-            assert!(
-                matches!(Kind::of(&sent), Kind::Sent { message, .. } if message.is_opaque == is_opaque),
-                "{sent:?}"
-            );
+            assert_eq!(describe_opaque(bytes).is_opaque(), is_opaque, "{bytes:?}");
         }
     }
 

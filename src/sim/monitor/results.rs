@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use crate::check;
 use crate::check::counter::Counter;
 use crate::outcome::Verdict;
+use crate::outcome::event;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};
+use crate::trace::Place;
 use crate::trace::recorder::Recorder;
 use crate::trace::states::Wait;
 use crate::trace::threads::PlacedDump;
-use crate::trace::{EventKind, Place};
 
 /// The fields of an [`Outcome`](crate::outcome::Outcome) that come from the judge, the digest and the marks.
 #[derive(Debug)]
@@ -38,10 +39,9 @@ impl Monitor {
         };
         self.recorder.states.dumps.retain(|it| it.dump.is_blamed || check::is_liveness(violation.property));
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
-        let (property, message) = (violation.property, violation.message.clone());
         self.recorder.states.waits = self.exchanges.waits(cluster);
         self.recorder.states.waits.extend(blocked_tasks);
-        self.recorder.record(cluster.now, place, || EventKind::Violated { property, message });
+        self.recorder.record(cluster.now, place, || event::of_violation(violation));
     }
 
     /// Gives up the trace.

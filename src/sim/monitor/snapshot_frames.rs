@@ -11,8 +11,9 @@ use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::fields::{Fields, NO_TAGS};
-use crate::protocol::{Api, ConnectionId, errors};
-use crate::trace::phrase;
+use crate::protocol::{Api, ConnectionId};
+use crate::sim::monitor::contents::error_name;
+use crate::trace::event::{Message, Rpc};
 
 /// A FetchSnapshot request or its response.
 #[derive(Debug)]
@@ -52,17 +53,23 @@ impl SnapshotFrame {
         Some(SnapshotFrame::Response { correlation, chunk })
     }
 
-    /// The text for the trace.
-    pub fn describe(&self) -> String {
-        match self {
-            SnapshotFrame::Request(asked) => phrase::snapshot_request(asked.epoch, asked.id, asked.position),
-            SnapshotFrame::Response { chunk, .. } => {
-                let bytes = chunk.position..chunk.position + chunk.bytes.len() as i64;
-                let found =
-                    if chunk.error == errors::NONE { Ok((bytes, chunk.size)) } else { Err(errors::name(chunk.error)) };
-                phrase::snapshot_response(answer_of(chunk).epoch, found)
-            }
-        }
+    /// The message for the trace.
+    pub fn describe(&self) -> Message {
+        Message::Rpc(match self {
+            SnapshotFrame::Request(ChunkRequest { epoch, id, position, .. }) => Rpc::SnapshotRequest {
+                epoch: epoch.0,
+                snapshot_end_offset: id.end.0,
+                snapshot_epoch: id.epoch.0,
+                position: *position,
+            },
+            SnapshotFrame::Response { chunk, .. } => Rpc::SnapshotResponse {
+                error: error_name(chunk.error),
+                epoch: answer_of(chunk).epoch.0,
+                position: chunk.position,
+                end: chunk.position + chunk.bytes.len() as i64,
+                size_bytes: chunk.size,
+            },
+        })
     }
 }
 

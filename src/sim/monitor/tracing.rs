@@ -1,6 +1,6 @@
 //! The events that only the trace gets, and their causes.
 //!
-//! A closure gives the text of an event, and is called only if the run is recorded.
+//! A closure gives the content of an event, and is called only if the run is recorded.
 
 use crate::history::topics::TopicEvent;
 use crate::raft::note::Note;
@@ -10,6 +10,7 @@ use crate::sim::monitor::{ClusterView, Monitor};
 use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind, PlacedBrokerEvent};
+use crate::trace::event::{Act, DiskOperation, Message, State};
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::Course;
 use crate::trace::{EventId, EventKind, Place};
@@ -25,9 +26,9 @@ impl Monitor {
         self.recorder.caused_by(cause);
     }
 
-    /// Records a sentence about a node or a client.
-    pub(crate) fn record_text(&mut self, cluster: &ClusterView<'_>, host: HostId, what: impl FnOnce() -> String) {
-        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::State { what: what() });
+    /// Records a change of a node or a client.
+    pub(crate) fn record_state(&mut self, cluster: &ClusterView<'_>, host: HostId, state: impl FnOnce() -> State) {
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::State(state()));
     }
 
     /// Records a note of a replica, or one that the simulator derives for another core.
@@ -58,7 +59,8 @@ impl Monitor {
         let is_of_cluster = matches!(what.kind, BrokerEventKind::Metadata { .. });
         let place = if is_of_cluster { Place::World } else { cluster.hosts.place(host) };
         if let Some(text) = text {
-            self.recorder.record(cluster.now, place, || EventKind::State { what: plain::line(format!("{text:.300}")) });
+            let remark = || State::Remark { words: plain::line(format!("{text:.300}")) };
+            self.recorder.record(cluster.now, place, || EventKind::State(remark()));
         }
         let Some(event) = self.recorder.last_event() else { return };
         self.recorder.states.brokers.push(PlacedBrokerEvent { event, place, what });
@@ -78,37 +80,43 @@ impl Monitor {
         &mut self,
         cluster: &ClusterView<'_>,
         (host, to): (HostId, HostId),
-        what: impl FnOnce() -> String,
+        message: impl FnOnce() -> Message,
     ) -> Option<EventId> {
         let to = cluster.hosts.place(to);
-        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, what: what() })
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, message: message() })
     }
 
     /// Records a message that takes no time. Its arrival causes the next events.
-    pub(crate) fn record_message(&mut self, now: Instant, from: Place, to: Place, what: impl Fn() -> String) {
-        let sent = self.recorder.record(now, from, || EventKind::Sent { to, what: what() });
+    pub(crate) fn record_message(&mut self, now: Instant, from: Place, to: Place, message: impl Fn() -> Message) {
+        let sent = self.recorder.record(now, from, || EventKind::Sent { to, message: message() });
         self.recorder.caused_by(sent);
-        self.recorder.begin(now, to, || EventKind::Received { from, what: what() });
+        self.recorder.begin(now, to, || EventKind::Received { from, message: message() });
     }
 
     /// Records a change in a tree of directories, as the cause of the next events.
-    pub(crate) fn record_tree_op(&mut self, cluster: &ClusterView<'_>, host: HostId, what: impl FnOnce() -> String) {
-        self.recorder.begin(cluster.now, cluster.hosts.place(host), || EventKind::Disk { what: what() });
+    pub(crate) fn record_tree_op(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        operation: impl FnOnce() -> DiskOperation,
+    ) {
+        self.recorder.begin(cluster.now, cluster.hosts.place(host), || EventKind::Disk(operation()));
     }
 
     /// Records the data that a power loss has taken from a disk.
-    pub(crate) fn record_losses(&mut self, cluster: &ClusterView<'_>, host: HostId, what: String) {
-        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Disk { what });
+    pub(crate) fn record_losses(&mut self, cluster: &ClusterView<'_>, host: HostId, losses: Vec<String>) {
+        self.recorder
+            .record(cluster.now, cluster.hosts.place(host), || EventKind::Disk(DiskOperation::PowerLoss { losses }));
     }
 
     /// Records a fault, or with no kind another act of the simulator, as the cause of the next events.
-    pub(crate) fn record_fault(&mut self, now: Instant, kind: Option<Fault>, what: impl FnOnce() -> String) {
-        self.recorder.fault(now, kind, what);
+    pub(crate) fn record_fault(&mut self, now: Instant, kind: Option<Fault>, act: impl FnOnce() -> Act) {
+        self.recorder.fault(now, kind, act);
     }
 
     /// Records a fault that a link or a disk has drawn by itself.
-    pub(crate) fn record_drawn_fault(&mut self, now: Instant, kind: Fault, what: String) {
-        self.recorder.record(now, Place::World, || EventKind::Fault { kind: Some(kind), what });
+    pub(crate) fn record_drawn_fault(&mut self, now: Instant, kind: Fault, act: Act) {
+        self.recorder.record(now, Place::World, || EventKind::Fault(Act { kind: Some(kind), ..act }));
     }
 
     /// A lasting fault begins at a node. Returns the number of its course.

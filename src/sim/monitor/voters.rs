@@ -16,7 +16,8 @@ use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
-use crate::trace::{EventKind, Place, phrase};
+use crate::trace::event::{State, Voters};
+use crate::trace::{EventKind, Place};
 
 impl Monitor {
     /// Reads the bootstrap checkpoint of a node, before the first look at its process.
@@ -47,9 +48,12 @@ impl Monitor {
         }
         let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
         let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
-        let what = || phrase::voters::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
+        let state = || State::Voters {
+            voters: Voters { nodes: view.voters.keys().map(|key| key.id.0).collect(), offset },
+            former: view.voters.keys().filter(|key| is_former(*key)).map(|key| key.id.0).collect(),
+        };
         self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
-        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what: what() });
+        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State(state()));
         if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {
             self.run_judge.show(cluster, Some(host), ObservedEvent::KraftVersion(level));
         }

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use crate::interpreter::acts;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::Context;
-use crate::sim::net::{Arrival, HostState, Network, Packet, link_name, nanos};
+use crate::sim::net::{Arrival, HostState, Network, Packet, nanos};
 use crate::sim::scheduled::ClusterEvent;
-use crate::text::plain::rounded;
 use crate::time::Instant;
+use crate::trace::event::{Act, Deed};
 
 impl Network {
     /// From now on, half of the second copies arrive up to this much later, even if their link is cut by then.
@@ -53,14 +54,14 @@ impl Network {
         if is_lost || self.impairment_hits(Fault::Drop, from, to) {
             world
                 .fault_counts
-                .add_described(Fault::Drop, || format!("a frame of {} is lost", link_name(self.nodes, from, to)));
+                .add_described(Fault::Drop, || Act::of(Deed::FrameLost { link: acts::link((from, to), self.nodes) }));
             return;
         }
         let mut copies = 1;
         let is_doubled = faults.duplicate > 0 && self.stream(from, to).chance(faults.duplicate * 3, 100);
         if is_doubled || self.impairment_hits(Fault::Duplicate, from, to) {
             world.fault_counts.add_described(Fault::Duplicate, || {
-                format!("a frame of {} comes twice", link_name(self.nodes, from, to))
+                Act::of(Deed::FrameDoubled { link: acts::link((from, to), self.nodes) })
             });
             copies = 2;
         }
@@ -69,13 +70,7 @@ impl Network {
             let is_overtaken = faults.reorder > 0 && self.stream(from, to).chance(faults.reorder * 5, 100);
             if is_overtaken || self.impairment_hits(Fault::Reorder, from, to) {
                 delay += delay * 20;
-                let what = || {
-                    format!(
-                        "a frame of {} takes {:?}, and others overtake it",
-                        link_name(self.nodes, from, to),
-                        rounded(delay)
-                    )
-                };
+                let what = || Act::of(Deed::FrameOvertaken { link: acts::link((from, to), self.nodes), takes: delay });
                 world.fault_counts.add_described(Fault::Reorder, what);
             }
             let slot = self.free_slots.pop().unwrap_or(self.datagrams.len() as u32);

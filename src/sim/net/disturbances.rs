@@ -1,17 +1,19 @@
 //! Resets by a fault, and the time until which resets and delayed packets have touched each host, for the reports of faults to a
 //! core.
 
+use crate::interpreter::acts;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::Context;
-use crate::sim::net::{Network, link_name};
+use crate::sim::net::Network;
 use crate::time::Instant;
+use crate::trace::event::{Act, Deed};
 
 impl Network {
     /// The fault `reset` has hit a frame in this lane.
     pub(super) fn reset_by_frame(&mut self, world: &mut Context<'_>, number: u32, lane: usize) {
         let (from, to) = self.hosts_of(number, lane);
-        let what = || format!("the connection of {} is reset", link_name(self.nodes, from, to));
+        let what = || Act::of(Deed::ConnectionReset { link: Some(acts::link((from, to), self.nodes)) });
         world.fault_counts.add_described(Fault::Reset, what);
         self.reset(world, number);
     }

@@ -1,4 +1,4 @@
-//! Broker events as bytes. They follow the courses in a trace of version 5 or 6.
+//! Broker events as bytes. They follow the courses in a trace.
 //!
 //! ```text
 //!  count ┤ per broker event: event │ place │ its JSON as a text ├
@@ -20,7 +20,7 @@ impl Writer {
 }
 
 impl Reader<'_> {
-    pub(super) fn broker_events(&mut self) -> Result<Vec<PlacedBrokerEvent>, DecodeError> {
+    pub(in crate::trace) fn broker_events(&mut self) -> Result<Vec<PlacedBrokerEvent>, DecodeError> {
         let count = self.number("count of broker events")?;
         (0..count).map(|_| self.broker_event()).collect()
     }
@@ -47,7 +47,7 @@ mod tests {
         let brokers = vec![PlacedBrokerEvent { event: EventId(7), place: Place::Node(1), what }];
         let (states, mut bytes) = (NodeStates { brokers, ..NodeStates::default() }, Vec::new());
         write(0, std::iter::empty::<Event>(), Some(&states), &mut bytes).expect("memory can be written");
-        assert_eq!((bytes[4], decode_with_states(&bytes).expect("a trace").1), (6, states));
+        assert_eq!(decode_with_states(&bytes).expect("a trace").1, states);
         assert!((0..bytes.len()).all(|length| decode_with_states(&bytes[..length]).is_err()));
     }
 }

@@ -1,4 +1,4 @@
-//! The courses of lasting faults as bytes. They follow the later operations in a trace of version 4.
+//! The courses of lasting faults as bytes. They follow the states in a trace.
 //!
 //! ```text
 //!  count ┤ per course: event │ node │ the nodes of a cut, if any │ time of its beginning │ of its end, if any ├
@@ -22,7 +22,7 @@ impl Writer {
 }
 
 impl Reader<'_> {
-    pub(super) fn courses(&mut self) -> Result<Vec<Course>, DecodeError> {
+    pub(in crate::trace) fn courses(&mut self) -> Result<Vec<Course>, DecodeError> {
         let count = self.number("count of faults")?;
         (0..count).map(|_| self.course()).collect()
     }
@@ -55,7 +55,7 @@ mod tests {
         let courses = vec![cut, Course { cut_from: None, ended_at: None, ..cut }];
         let (states, mut bytes) = (NodeStates { courses, ..NodeStates::default() }, Vec::new());
         write(0, std::iter::empty::<Event>(), Some(&states), &mut bytes).expect("memory can be written");
-        assert_eq!((bytes[4], decode_with_states(&bytes).expect("a trace").1), (4, states));
+        assert_eq!(decode_with_states(&bytes).expect("a trace").1, states);
         assert!((0..bytes.len()).all(|length| decode_with_states(&bytes[..length]).is_err()));
     }
 }

@@ -1,4 +1,4 @@
-//! The states of the nodes as bytes. They follow the events in a trace of version 2.
+//! The states of the nodes as bytes. They follow the events in a trace.
 //!
 //! ```text
 //!  length ┤ per change: event − previous event │ node │ tag │ fields ├  count ┤ per wait: its fields ├
@@ -25,7 +25,7 @@ impl PackedChanges {
 
     /// Appends a change, which must not be earlier than the last one.
     pub fn push(&mut self, NodeChange { after, node, what }: NodeChange) {
-        let mut writer = Writer { bytes: std::mem::take(&mut self.bytes) };
+        let mut writer = Writer::after(std::mem::take(&mut self.bytes));
         writer.difference(std::mem::replace(&mut self.last_event, after.0), after.0);
         writer.number(node.into());
         match what {
@@ -72,7 +72,7 @@ impl Writer {
 }
 
 impl Reader<'_> {
-    pub(super) fn states(&mut self) -> Result<NodeStates, DecodeError> {
+    pub(in crate::trace) fn states(&mut self) -> Result<NodeStates, DecodeError> {
         let length = self.number("length of the changes")?;
         let (begin, mut changes, mut event) = (self.at, PackedChanges::EMPTY, 0);
         while ((self.at - begin) as u64) < length {

@@ -1,4 +1,4 @@
-//! Thread dumps as bytes. They come last in a trace of version 6.
+//! Thread dumps as bytes. They come last in a trace.
 //!
 //! ```text
 //!  count ┤ per dump: place │ its JSON as a text ├
@@ -18,7 +18,7 @@ impl Writer {
 }
 
 impl Reader<'_> {
-    pub(super) fn thread_dumps(&mut self) -> Result<Vec<PlacedDump>, DecodeError> {
+    pub(in crate::trace) fn thread_dumps(&mut self) -> Result<Vec<PlacedDump>, DecodeError> {
         let count = self.number("count of thread dumps")?;
         (0..count).map(|_| self.thread_dump()).collect()
     }
@@ -43,7 +43,7 @@ mod tests {
         let dumps = vec![PlacedDump { place: Place::Client(1), dump: serde_json::from_str(json).expect("a dump") }];
         let (states, mut bytes) = (NodeStates { dumps, ..NodeStates::default() }, Vec::new());
         write(0, std::iter::empty::<Event>(), Some(&states), &mut bytes).expect("memory can be written");
-        assert_eq!((bytes[4], decode_with_states(&bytes).expect("a trace").1), (6, states));
+        assert_eq!(decode_with_states(&bytes).expect("a trace").1, states);
         assert!((0..bytes.len()).all(|length| decode_with_states(&bytes[..length]).is_err()));
     }
 }

@@ -1,10 +1,13 @@
 //! Traces: the timeline of a failure, JSON lines, and bytes that come back or are refused.
 
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::internal::history::{ClientId, Completion, Invocation, Operation, Outcome};
+use kraftbed::internal::history::{ClientId, Command, Completion, Invocation, Operation, Outcome};
 use kraftbed::internal::scenario::Fault;
 use kraftbed::internal::trace;
-use kraftbed::internal::trace::{Event, EventId, EventKind, Place, timeline_line};
+use kraftbed::internal::trace::{
+    Act, Deed, DiskOperation, DownCause, Event, EventId, EventKind, Message, Place, Start, State, Violation,
+    timeline_line,
+};
 use kraftbed::prng::Prng;
 use kraftbed::raft::{Note, RoleKind};
 use kraftbed::time::Instant;
@@ -18,25 +21,30 @@ fn event(id: u64, cause: u64, place: Place, kind: EventKind) -> Event {
 }
 
 fn sent(to: Place, what: &str) -> EventKind {
-    EventKind::Sent { to, what: what.into() }
+    EventKind::Sent { to, message: Message::described(what) }
 }
 
 fn received(from: Place, what: &str) -> EventKind {
-    EventKind::Received { from, what: what.into() }
+    EventKind::Received { from, message: Message::described(what) }
 }
 
 /// Node 1 fetches what it has not synced, the leader believes it.
 fn failure() -> Vec<Event> {
     let message = "node 0 commits offset 5 of epoch 3, durable on 1 of 3 voters [0]".to_owned();
     vec![
-        event(1, 0, Place::World, EventKind::Fault { kind: Some(Fault::Kill), what: "node 2".into() }),
+        event(
+            1,
+            0,
+            Place::World,
+            EventKind::Fault(Act { kind: Some(Fault::Kill), ..Act::on(2, Deed::Killed { between: None }) }),
+        ),
         event(2, 0, N1, EventKind::Tick),
         event(3, 2, N1, sent(N0, "Fetch#7 6@3")),
         event(4, 0, Place::Client(0), sent(N0, "Produce#1")),
         event(5, 3, N0, received(N1, "Fetch#7 6@3")),
         event(6, 5, N0, EventKind::Note(Note::HighWatermark { to: Offset(6) })),
         event(7, 5, N0, sent(N1, "Fetch#7 answer: none, high watermark 6")),
-        event(8, 6, N0, EventKind::Violated { property: "committed_is_durable_on_majority", message }),
+        event(8, 6, N0, EventKind::Violated(Violation::new("committed_is_durable_on_majority", message))),
         event(9, 7, N1, received(N0, "Fetch#7 answer: none, high watermark 6")),
     ]
 }
@@ -65,12 +73,12 @@ fn everything() -> Vec<Event> {
     let mut events = failure();
     let mut add = |kind| events.push(event(events.len() as u64 + 1, 1, N1, kind));
     notes.into_iter().for_each(|note| add(EventKind::Note(note)));
-    add(EventKind::Lost { to: N0, what: "Vote#1".into(), why: "reset" });
-    add(EventKind::Disk { what: "sync log".into() });
-    add(EventKind::Started { incarnation: 2, what: "log ends at 7".into() });
-    add(EventKind::Down { what: "power lost".into() });
-    add(EventKind::State { what: "leader@4 end=7".into() });
-    add(EventKind::Fault { kind: None, what: "heal".into() });
+    add(EventKind::Lost { to: N0, message: Message::described("Vote#1"), why: "reset" });
+    add(EventKind::Disk(DiskOperation::Sync { file: "log".into() }));
+    add(EventKind::Started { incarnation: 2, start: Start::Log { end: Offset(7) } });
+    add(EventKind::Down { cause: DownCause::PowerLost });
+    add(EventKind::State(State::Role { role: RoleKind::Leader, epoch: Epoch(4), log_end: Some(Offset(7)) }));
+    add(EventKind::Fault(Act::of(Deed::Healed { places: None })));
     add(operation(Invocation::Append { values: vec![1, 2] }, Outcome::Ok(Completion::Appended { offset: 6 })));
     add(operation(Invocation::Tail, Outcome::Ok(Completion::Tail { end: 8 })));
     add(operation(
@@ -84,6 +92,11 @@ fn everything() -> Vec<Event> {
     let (found, from) = (Some(5), None);
     add(operation(Invocation::cas(3, from, 7), Outcome::Ok(Completion::Compared { offset: Some(9), found })));
     add(operation(Invocation::cas(3, found, 7), Outcome::Ok(Completion::Compared { offset: Some(9), found: None })));
+    add(operation(Invocation::Key(Command::Delete.on(3)), Outcome::Ok(Completion::Written { offset: None })));
+    add(operation(
+        Invocation::Authored { name: "transfer".into(), text: "5 to b".into() },
+        Outcome::Ok(Completion::Done),
+    ));
     add(operation(Invocation::Tail, Outcome::Failed));
     add(operation(Invocation::Tail, Outcome::Open));
     events
@@ -108,15 +121,15 @@ time          n0                                                   n1
 
 #[test]
 fn a_timeline_skips_routine_disk_operations() {
-    let disk = |what: &str| EventKind::Disk { what: what.into() };
+    let (disk, log) = (EventKind::Disk, || "0.log".to_owned());
     let events = [
         event(1, 0, N0, received(N1, "Fetch@3 diverging")),
-        event(2, 1, N0, disk("truncate 0.log 70")),
-        event(3, 2, N0, disk("write quorum-state.tmp 0+181")),
-        event(4, 3, N0, disk("sync directory Partition")),
-        event(5, 0, N0, disk("reserve 0.log 4096")),
-        event(6, 4, N0, disk("write 0.log 70+9")),
-        event(7, 6, N0, EventKind::Violated { property: "files_match_log", message: "a gap".into() }),
+        event(2, 1, N0, disk(DiskOperation::Truncate { file: log(), length: 70 })),
+        event(3, 2, N0, disk(DiskOperation::Write { file: "quorum-state.tmp".into(), at: 0, size_bytes: 181 })),
+        event(4, 3, N0, disk(DiskOperation::SyncDirectory { directory: Some("Partition".into()) })),
+        event(5, 0, N0, disk(DiskOperation::Reserve { file: log(), length: 4096 })),
+        event(6, 4, N0, disk(DiskOperation::Write { file: log(), at: 70, size_bytes: 9 })),
+        event(7, 6, N0, EventKind::Violated(Violation::new("files_match_log", "a gap".into()))),
     ];
     let text = trace::last_causes(&events, 8);
     let told: Vec<&str> = text.lines().skip(1).map(|line| line[14..].trim()).collect();

@@ -1,7 +1,7 @@
 //! The rule of each action: the sections "Actions", "Voters" and "Addresses" of the reference.
 
 use kraftbed::internal::scenario::ACTIONS;
-use kraftbed::internal::trace::{Event, EventKind, Place};
+use kraftbed::internal::trace::{Act, Event, EventKind, Place};
 use serde_json::Value;
 
 use crate::faults::generate::SHARES;
@@ -39,13 +39,13 @@ impl Model<'_> {
             "slow_sync" | "failed_sync" | "disk_full" | "task_stall" | "drift" | "jump" => {
                 let nodes = self.select(value, &Taken::default());
                 let begun = effects.iter().filter_map(sentence).filter(|said| !said.ends_with(" ends"));
-                same_nodes(name, &nodes, begun.flat_map(nodes_in))?;
+                same_nodes(name, &nodes, begun.flat_map(|said| nodes_in(&said)))?;
                 nodes.into_iter().for_each(|node| self.impair(name, vec![node], &action["by"], end));
             }
             "add_voter" | "remove_voter" => {
                 let goal = format!("the operator wants to {}", name.trim_end_matches("_voter"));
                 let nodes = self.select(value, &Taken::default());
-                same_nodes(name, &nodes, said(effects, &goal).flat_map(nodes_in))?;
+                same_nodes(name, &nodes, said(effects, &goal).flat_map(|said| nodes_in(&said)))?;
             }
             "upgrade" => demand(said(effects, "wants to upgrade").count() == 1, || "no upgrade".to_owned())?,
             "move" => return self.move_nodes(action, effects),
@@ -57,11 +57,12 @@ impl Model<'_> {
 
     fn act_on_processes(&mut self, name: &str, action: &Value, lasting: Time, effects: &[Event]) -> Objection {
         let (nodes, now, leader) = (self.select(&action[name], &Taken::default()), self.now, self.leader());
-        let mut hit = effects.iter().filter(|event| matches!(event.kind, EventKind::Fault { kind: Some(_), .. }));
-        let is_meant = |event: &Event| sentence(event).into_iter().flat_map(nodes_in).all(|it| nodes.contains(&it));
+        let mut hit = effects.iter().filter(|event| matches!(event.kind, EventKind::Fault(Act { kind: Some(_), .. })));
+        let is_meant =
+            |event: &Event| sentence(event).iter().flat_map(|said| nodes_in(said)).all(|it| nodes.contains(&it));
         demand(hit.all(is_meant), || format!("`{name}` hits another node than {nodes:?}"))?;
         for place in nodes {
-            let is_said = |words: &str| said(effects, words).any(|said| nodes_in(said).contains(&place));
+            let is_said = |words: &str| said(effects, words).any(|said| nodes_in(&said).contains(&place));
             let goes_down = effects.iter().any(|it| it.place == place && matches!(it.kind, EventKind::Down { .. }));
             let node = self.node(place);
             let (runs, end) = (node.runs_since.is_some(), now.saturating_add(lasting));
@@ -192,7 +193,7 @@ impl Model<'_> {
             return Ok(());
         }
         for moved in said(effects, "moves to the host") {
-            let places = nodes_in(moved);
+            let places = nodes_in(&moved);
             self.node(places[0]).address = places.get(1).map(|owner| id(*owner));
         }
         for (index, place) in nodes.into_iter().enumerate() {
@@ -206,7 +207,7 @@ impl Model<'_> {
 }
 
 /// The sentences with these words.
-fn said<'e>(events: &'e [Event], words: &'e str) -> impl Iterator<Item = &'e str> {
+fn said(events: &[Event], words: &str) -> impl Iterator<Item = String> {
     events.iter().filter_map(sentence).filter(move |said| said.contains(words))
 }
 

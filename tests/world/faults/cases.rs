@@ -39,7 +39,7 @@ fn random_scenarios_do_what_the_reference_says() {
         let scenario = generate::scenario(number);
         let trace = play(&scenario, number).trace;
         objections.extend(judge(&scenario, &trace).err().map(|it| format!("--seed {number}, {it}\n{scenario}")));
-        let is_finished = trace.iter().any(|event| sentence(event) == Some("the faults are over"));
+        let is_finished = trace.iter().any(|event| sentence(event).as_deref() == Some("the faults are over"));
         finished.extend(is_finished.then(|| scenario["steps"].to_string() + &scenario["until"].to_string()));
     }
     assert!(objections.is_empty(), "{} of {count} runs:\n{}", objections.len(), objections.join("\n"));

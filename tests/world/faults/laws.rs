@@ -69,7 +69,7 @@ impl<'a> Follower<'a> {
             self.model.now = event.at.0;
             let at = |objection| (index, objection);
             self.check_deadlines().map_err(at)?;
-            match sentence(event) {
+            match sentence(event).as_deref() {
                 Some("the faults are over") => return self.on_end().map_err(at),
                 Some(MARKER) => self.on_marker(index).map_err(at)?,
                 _ => self.on_event(event).map_err(at)?,
@@ -131,7 +131,7 @@ impl<'a> Follower<'a> {
         }
         self.next.1 += 1;
         let later = &self.trace[index + 1..];
-        let length = later.iter().position(|event| sentence(event) == Some(MARKER)).unwrap_or(later.len());
+        let length = later.iter().position(|event| sentence(event).as_deref() == Some(MARKER)).unwrap_or(later.len());
         self.model.act(action, &later[..length])
     }
 
@@ -174,13 +174,15 @@ impl<'a> Follower<'a> {
             EventKind::Sent { to, .. } => return self.on_sent(event.place, *to),
             EventKind::Received { from, .. } => return self.on_received(*from, event),
             // A recovery can remove segments below a snapshot whose writer ended before it could report the snapshot.
-            EventKind::Disk { what } if what.starts_with("remove") && what.ends_with("below a snapshot") => {
-                self.on_disk(event.place, what)?;
+            EventKind::Disk(what)
+                if what.to_string().starts_with("remove") && what.to_string().ends_with("below a snapshot") =>
+            {
+                self.on_disk(event.place, &what.to_string())?;
                 self.model.node(event.place).has_log_start = true;
             }
-            EventKind::Disk { what } => return self.on_disk(event.place, what),
-            EventKind::Tick | EventKind::Lost { .. } | EventKind::Violated { .. } => return Ok(()),
-            EventKind::Fault { kind, what } => self.on_fault(kind.map(|kind| kind.name()), what)?,
+            EventKind::Disk(what) => return self.on_disk(event.place, &what.to_string()),
+            EventKind::Tick | EventKind::Lost { .. } | EventKind::Violated(_) => return Ok(()),
+            EventKind::Fault(act) => self.on_fault(act.kind.map(|kind| kind.name()), &act.to_string())?,
             EventKind::Down { .. } => self.on_down(event.place)?,
             EventKind::Started { .. } => {
                 let node = self.model.node(event.place);
@@ -196,8 +198,10 @@ impl<'a> Follower<'a> {
                 node.high_watermark = node.high_watermark.max(to.0);
             }
             EventKind::Note(_) => {}
-            EventKind::State { what } if what.contains("snapshot") => self.model.node(event.place).has_log_start = true,
-            EventKind::State { .. } => {}
+            EventKind::State(what) if what.to_string().contains("snapshot") => {
+                self.model.node(event.place).has_log_start = true
+            }
+            EventKind::State(_) => {}
             EventKind::Operation { operation, .. } => {
                 self.model.acknowledged +=
                     u64::from(matches!(operation.outcome, Outcome::Ok(Completion::Appended { .. })));
@@ -256,7 +260,8 @@ impl<'a> Follower<'a> {
     }
 
     fn on_disk(&mut self, place: Place, what: &str) -> Objection {
-        let (is_sync, is_append) = (what.starts_with("sync"), what.starts_with("write") && what.contains(".log"));
+        let (is_sync, is_append) =
+            (what.starts_with("sync"), what.starts_with("write") && what.to_string().contains(".log"));
         self.count_chance(&[place], |kind| kind.ends_with("_sync") && is_sync || kind == "disk_full" && is_append);
         // The first write to a file is a `create`.
         let is_append = is_append && !what.contains(".log 0+");

@@ -171,8 +171,8 @@ pub fn time(value: &Value) -> Option<Time> {
 }
 
 /// The sentence of a fault, or of another act of the simulator.
-pub fn sentence(event: &Event) -> Option<&str> {
-    if let EventKind::Fault { what, .. } = &event.kind { Some(what) } else { None }
+pub fn sentence(event: &Event) -> Option<String> {
+    if let EventKind::Fault(act) = &event.kind { Some(act.to_string()) } else { None }
 }
 
 /// The nodes that a sentence names, in its order.

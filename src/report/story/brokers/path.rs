@@ -6,11 +6,10 @@ use std::time::Duration;
 
 use crate::report::story::brokers::focus::{Focus, Row, producer};
 use crate::report::story::past::Past;
-use crate::report::story::{Moment, Weight};
+use crate::report::story::{Moment, Weight, mentions};
 use crate::text::plain::rounded;
 use crate::trace::brokers::{About, BrokerEventKind as Of, MessageKind};
-use crate::trace::typed::Kind;
-use crate::trace::{Place, words};
+use crate::trace::{EventKind, Place, words};
 
 /// A transaction with a record of the focus.
 struct Transaction<'p> {
@@ -34,7 +33,7 @@ pub(super) struct Path {
 pub(super) fn of(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, named: &[Moment]) -> Path {
     let transactions = Vec::from_iter(focus.data.iter().filter_map(|data| Transaction::of(all, data)));
     let is_followed = |it: &Row<'_>, row| focus.has_data(it.what) || transactions.iter().any(|own| own.has(it, row));
-    let is_arrival = |row: &usize| matches!(past.trace[*row].kind, Kind::Received { .. });
+    let is_arrival = |row: &usize| matches!(past.trace[*row].kind, EventKind::Received { .. });
     let arrivals = (0..past.last()).filter(is_arrival).filter_map(|row| Some((past.cause(row)?, row)));
     let arrivals = BTreeMap::from_iter(arrivals);
     let fetches = Vec::from_iter(named.iter().filter_map(|poll| last_fetch(past, all, focus, poll.row)));
@@ -134,7 +133,7 @@ fn last_fetch<'a, 'p>(past: &Past<'_>, all: &'a [Row<'p>], focus: &Focus, poll: 
     let is_source = |it: &&Row<'_>| {
         matches!(it.what.kind, Of::Message { kind: MessageKind::Fetched, .. })
             && it.what.about.contains(value)
-            && matches!(past.trace[it.row].kind, Kind::Sent { to, .. } if to == read.place)
+            && matches!(past.trace[it.row].kind, EventKind::Sent { to, .. } if to == read.place)
     };
     all.iter().take_while(|it| it.row < poll).filter(is_source).last()
 }
@@ -142,9 +141,9 @@ fn last_fetch<'a, 'p>(past: &Past<'_>, all: &'a [Row<'p>], focus: &Focus, poll: 
 /// A request stands at its arrival, and a response or a lost request at its sending.
 fn message(past: &Past<'_>, it: &Row<'_>, arrival: Option<usize>) -> Option<Moment> {
     let (kind, said, to) = match (&it.what.kind, &past.trace[it.row].kind) {
-        (Of::Message { kind, words: said }, Kind::Sent { to, .. }) => (*kind, said, words::place(*to)),
-        (Of::Written, Kind::State { text, .. }) => {
-            return Some(Moment::essential(it.row, text.without_number().to_owned()));
+        (Of::Message { kind, words: said }, EventKind::Sent { to, .. }) => (*kind, said, words::place(*to)),
+        (Of::Written, EventKind::State(_)) => {
+            return Some(Moment::essential(it.row, mentions::sentence(&past.trace[it.row])));
         }
         _ => return None,
     };

@@ -14,7 +14,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
 use crate::text::plain;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
-use crate::trace::phrase;
+use crate::trace::event;
 
 impl Cluster<'_> {
     /// Gives each declared assertion its mark, with a count of 0.
@@ -44,7 +44,7 @@ impl Cluster<'_> {
             }
             Output::Happened { name, count } => {
                 self.monitor.coverage_mut().count_authored(Counter::Sometimes, &name, count.into());
-                self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
+                self.record_state(host, || event::State::Sometimes { name: plain::line(&name) });
             }
             Output::Used { list, name } => {
                 self.monitor.coverage_mut().count_authored(
@@ -53,7 +53,10 @@ impl Cluster<'_> {
                     1,
                 );
             }
-            Output::StoryEvent { number, text } => self.record_text(host, || phrase::story_event(number, &text)),
+            Output::StoryEvent { number, text } => {
+                let words = || plain::line(format!("{text:.400}"));
+                self.record_state(host, || event::State::StoryEvent { number: number.into(), words: words() });
+            }
             Output::Broken(broken) => self.on_broken(host, &broken)?,
             _ => unreachable!("the caller passes only these outputs"),
         }

@@ -14,7 +14,7 @@ use crate::sim::cluster::adapter_nodes::host::Next;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::tree::SyncCall;
-use crate::trace::phrase;
+use crate::trace::event::DiskOperation;
 
 impl Cluster<'_> {
     pub(super) fn tree_output(
@@ -66,9 +66,9 @@ impl Cluster<'_> {
             return Ok(self.queue_sync(hooks, host, &op, output.background_id()));
         }
         let what = || match output {
-            Output::MakeDirectory { file, .. } => format!("make directory {file}"),
-            Output::Link { file, to } => format!("link {file} {to}"),
-            _ => phrase::file_op(&op, |file| self.foreign_nodes.path(host, file)),
+            Output::MakeDirectory { file, .. } => DiskOperation::MakeDirectory { directory: file.clone() },
+            Output::Link { file, to } => DiskOperation::Link { from: file.clone(), to: to.clone() },
+            _ => DiskOperation::of(&op, |file| self.foreign_nodes.path(host, file)),
         };
         self.monitor.record_tree_op(view_of!(self), host, what);
         Ok(Next::Output)
@@ -87,7 +87,7 @@ impl Cluster<'_> {
         }
         self.monitor.caused_by(self.hosts[host].disk.cause());
         self.hosts[host].tree(&self.plan).finish_sync();
-        self.monitor.record_file_op(view_of!(self), host, op, "");
+        self.monitor.record_file_op(view_of!(self), host, op, false);
         self.follow_entries(host, op);
         self.monitor.record_log(view_of!(self), host);
         self.hosts[host].disk.complete(seq);

@@ -12,6 +12,7 @@ use crate::sim::adapter_protocol::notices::Notice;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::hosts::config::crash_model;
+use crate::trace::event;
 
 impl Cluster<'_> {
     /// Tells a running node that the fault `disk_full` begins.
@@ -57,7 +58,7 @@ impl Cluster<'_> {
     /// Handles the output `crashed`. The text of an excused crash is in no violation, so the trace gets it.
     pub(super) fn on_crashed(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
         if self.hosts[host].has_got_disk_error() {
-            self.record_text(host, || format!("ends after a disk error: {text}"));
+            self.record_state(host, || event::State::EndsAfterDiskError { error: text.to_owned() });
         }
         self.node_panicked(hooks, host, text);
     }

@@ -16,7 +16,7 @@ use crate::sim::adapter_protocol::snapshots::checked_id;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::monitor::marks::Holder;
-use crate::trace::phrase;
+use crate::trace::event;
 
 impl Cluster<'_> {
     /// Handles the output `stored`, or without a file `recovered`.
@@ -73,7 +73,7 @@ impl Cluster<'_> {
         shown.share(self.monitor.ledger().committed());
         let end = shown.view(state.marks.damage).durable_end();
         if end > before {
-            self.record_text(host, || phrase::entries::synced(end));
+            self.record_state(host, || event::State::EntriesSynced { end });
         }
     }
 
@@ -135,10 +135,14 @@ impl Cluster<'_> {
         let holder = Holder { file, disk: &state.disk };
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
             self.monitor.on_entries_replaced(host, cut);
-            self.record_text(host, || phrase::entries::cut(cut));
+            self.record_state(host, || event::State::EntriesCut { from: cut });
         }
         if let Some(last) = marks.last().filter(|_| file.is_some()) {
-            self.record_text(host, || phrase::entries::written(Offset(from)..last.end, last.epoch));
+            self.record_state(host, || event::State::EntriesWritten {
+                first: Offset(from),
+                end: last.end,
+                last_epoch: last.epoch,
+            });
         }
         Ok(records)
     }
@@ -153,7 +157,7 @@ impl Cluster<'_> {
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.vote(election(epoch, candidate), holder));
         if file.is_some() && self.monitor.recorder().is_on() && durable != Some((epoch, candidate.is_some())) {
-            self.record_text(host, || phrase::entries::vote(epoch, candidate));
+            self.record_state(host, || event::State::VoteWritten { epoch, candidate });
         }
     }
 }

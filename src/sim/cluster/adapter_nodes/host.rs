@@ -37,6 +37,7 @@ use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
 use crate::sim::net::Acceptor;
+use crate::trace::event;
 
 /// The next thing to do after an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,7 +54,7 @@ impl Cluster<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
     pub(in crate::sim::cluster) fn start_foreign(&mut self, host: HostId) {
         self.monitor.activity(host).forget();
-        let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host));
+        let ((named, is_upgraded), core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host));
         let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
         self.hosts[host].format_for_core(plan);
         let promises = self.foreign_nodes.standing_promises(plan, host);
@@ -111,7 +112,7 @@ impl Cluster<'_> {
         };
         start.settings.extend(explanations);
         let count = state.disk.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
-        let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
+        let (what, incarnation) = (event::Start::Files { count, core: named, is_upgraded }, state.starts - 1);
         self.hosts[host].evict_failed_pages(&start);
         self.monitor.on_started(view_of!(self), host, u64::from(incarnation), || what);
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));

@@ -45,7 +45,7 @@ impl Cluster<'_> {
         let has_won = node.view().role == RoleKind::Leader && role_before != RoleKind::Leader;
         // A story says where the log of a candidate ends, so this comes before the note about its role.
         if node.view().log_end != end_before {
-            self.monitor.record_state(view_of!(self), host);
+            self.monitor.record_role(view_of!(self), host);
         }
         self.foreign_nodes.tells_view(host);
         if let Some(view) = self.hosts[host].view() {

@@ -20,6 +20,7 @@ use crate::sim::cluster::adapter_nodes::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::time::Instant;
 use crate::trace::Place;
+use crate::trace::event::Message;
 
 #[derive(Debug)]
 pub(super) struct Call {
@@ -70,7 +71,9 @@ impl Cluster<'_> {
         servers.calls_made += 1;
         let call = servers.calls_made;
         servers.calls.insert(call, Call { to, caller, deadline });
-        self.monitor.record_message(self.now, caller.place(self.clients), Place::Node(to.0), || request.to_string());
+        self.monitor.record_message(self.now, caller.place(self.clients), Place::Node(to.0), || {
+            Message::described(request.to_string())
+        });
         self.request_of_core(to, OwnRequest::OfServer { call, request });
     }
 
@@ -93,8 +96,8 @@ impl Cluster<'_> {
         let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
         let step = self.monitor.recorder().cause();
         self.monitor.record_message(self.now, Place::Node(host.0), call.caller.place(self.clients), || match &reply {
-            Reply::Found(value) => format!("{request} finds {}", word(*value)),
-            other => format!("{request}: {}", other.error().as_deref().unwrap_or("ok")),
+            Reply::Found(value) => Message::described(format!("{request} finds {}", word(*value))),
+            other => Message::described(format!("{request}: {}", other.error().as_deref().unwrap_or("ok"))),
         });
         self.end_server_call(hooks, &call, reply);
         self.monitor.caused_by(step);

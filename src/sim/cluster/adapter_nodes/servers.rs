@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use crate::check::server_event::ServerEvent;
 use crate::history::topics::TopicChecker;
-use crate::history::value;
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::prng::Prng;
 use crate::scenario::Fault;
@@ -29,7 +28,7 @@ use crate::sim::hosts::PlannedRestart;
 use crate::sim::roster::Roster;
 use crate::text::plain;
 use crate::time::Instant;
-use crate::trace::phrase;
+use crate::trace::event;
 
 /// The whole servers of a cluster, and the calls to them.
 #[derive(Debug)]
@@ -155,7 +154,7 @@ impl Cluster<'_> {
             Output::InvokeOk { in_reply_to, .. } => return Err(not_open(in_reply_to)),
             Output::Ready {} => {
                 (node.is_ready, node.was_ready, node.start_errors) = (true, true, Vec::new());
-                self.record_text(host, || phrase::READY.to_owned());
+                self.record_state(host, || event::State::Ready);
                 self.show_server(Some(host), ServerEvent::Ready);
             }
             Output::Leads { leads, partition } => self.on_leads(host, leads.then_some(self.now), partition),
@@ -167,7 +166,7 @@ impl Cluster<'_> {
             Output::Watching {} => {
                 node.is_watching = true;
                 hooks.on_node_event(self, host, NodeEvent::Watching);
-                self.record_text(host, || "begins a watch".to_owned());
+                self.record_state(host, || event::State::Watching);
                 self.show_server(Some(host), ServerEvent::Watching);
             }
             // The workload has keys of its own.
@@ -177,11 +176,7 @@ impl Cluster<'_> {
                 if let Some(key) = key {
                     hooks.on_node_event(self, host, NodeEvent::Watched { key });
                 }
-                self.record_text(host, || {
-                    let at = revision.map_or(String::new(), |revision| format!(" at revision {revision}"));
-                    let deleted = || format!("the delete of {name:?}");
-                    format!("its watch sees {}{at}", value.map_or_else(deleted, value::word))
-                });
+                self.record_state(host, || event::State::Watched { key: name, value, revision });
                 self.show_server(Some(host), ServerEvent::Watched { key, value, revision });
             }
             Output::Watched { .. } => {
@@ -194,9 +189,11 @@ impl Cluster<'_> {
 
     /// `since` is `None` if the node no longer leads.
     fn on_leads(&mut self, host: HostId, since: Option<Instant>, partition: Option<String>) {
-        let verb = if since.is_some() { phrase::LEADS } else { phrase::NO_LONGER_LEADS };
         let name = partition.as_deref().map(plain::line);
-        self.record_text(host, || name.map_or(verb.to_owned(), |name| format!("{verb}{}{name}", phrase::PARTITION)));
+        self.record_state(host, || match since {
+            Some(_) => event::State::Leads { partition: name },
+            None => event::State::NoLongerLeads { partition: name },
+        });
         if partition.is_none() && since.is_some() {
             self.add_election(host);
         }
@@ -218,7 +215,7 @@ impl Cluster<'_> {
     }
 
     fn on_start_failed(&mut self, hooks: &mut impl Hooks, host: HostId, error: String) {
-        self.record_text(host, || format!("gives up its start: {}", plain::without_stacks(&error)));
+        self.record_state(host, || event::State::StartFailed { error: plain::without_stacks(&error).to_string() });
         let errors = &mut self.servers_mut().nodes[host.index()].start_errors;
         let pause = FIRST_PAUSE * (1 << errors.len().min(DOUBLINGS_MAX));
         errors.push(error);
@@ -239,7 +236,7 @@ impl Cluster<'_> {
             self.monitor.run_judge_mut().on_disk_error(host);
         }
         if self.roster.observers().any(|node| node == host) && !self.foreign_nodes.has_fixed_observers() {
-            self.record_text(host, || phrase::IDLE.to_owned());
+            self.record_state(host, || event::State::Idle);
         }
         self.expect_assertions(host);
     }

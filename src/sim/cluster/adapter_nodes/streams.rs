@@ -19,6 +19,7 @@ use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, HostState, Packet};
 use crate::text::plain;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
+use crate::trace::event::Message;
 
 impl Cluster<'_> {
     /// Carries out `listen`, `connect`, `describe`, `frame`, `window` or `close`.
@@ -104,8 +105,8 @@ impl Cluster<'_> {
         let connection = connection_of(number);
         let Some(peer) = self.network.peer(host, connection) else { return };
         let what = || match description {
-            Some(text) => plain::line(String::from_iter(text.chars().take(DESCRIPTION_CHARS_MAX))),
-            None if bytes.is_empty() => "the end of a stream".to_owned(),
+            Some(text) => Message::described(plain::line(String::from_iter(text.chars().take(DESCRIPTION_CHARS_MAX)))),
+            None if bytes.is_empty() => Message::EndOfStream,
             None => describe_opaque(&bytes),
         };
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), what);
@@ -119,7 +120,7 @@ impl Cluster<'_> {
         if !self.foreign_nodes.has_feature(host, Feature::FlowControl) {
             return Err((Rule::ValidJson, "the output `window`, but `features` lacks `flow_control`".to_owned()));
         }
-        let sent = self.monitor.record_sent(view_of!(self), (host, peer), || format!("a TCP window up to byte {end}"));
+        let sent = self.monitor.record_sent(view_of!(self), (host, peer), || Message::Window { end });
         self.network.send(context!(self), host, connection, Packet::Window { end, sent });
         Ok(())
     }

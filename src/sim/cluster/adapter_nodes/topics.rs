@@ -11,7 +11,7 @@ use crate::sim::adapter_protocol::host::Breach;
 use crate::sim::adapter_protocol::topics::ToldTopicEvent;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
-use crate::trace::phrase;
+use crate::trace::event;
 
 impl Cluster<'_> {
     /// Carries out `topic_event` of a node or a client.
@@ -24,7 +24,7 @@ impl Cluster<'_> {
         let event = told.parse().map_err(|what| breach(Rule::ValidJson, what))?;
         // Clients work in the background of the workload's calls, so each event is an operation of its own.
         let number = self.servers_mut().topics.events();
-        self.record_text(host, || phrase::topics::text(number, event));
+        self.record_state(host, || event::State::of_topic_event(number as u64, event));
         self.monitor.record_subjects(view_of!(self), host, event);
         self.monitor.attempts_mut().measure_record(self.now, event);
         self.servers_mut().topics.observe(event, number).map_err(|what| breach(Rule::ReferencesExist, what))?;

@@ -78,7 +78,7 @@ impl Cluster<'_> {
         self.monitor.continue_exchange(view_of!(self), host, to, bytes);
         if let Some(label) = label {
             if self.monitor.recorder().is_on() {
-                self.foreign_nodes.labels.remember_text(bytes, &label);
+                self.foreign_nodes.labels.remember_for_trace(bytes, &label);
             }
             if self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
                 self.foreign_nodes.labels.remember((host, to), bytes, &label, self.now);
@@ -132,7 +132,7 @@ impl Cluster<'_> {
     }
 
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
-        let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
+        let what = || self.foreign_nodes.labels.message(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
         let sent = self.monitor.record_sent(view_of!(self), (host, to), what);
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }

@@ -16,6 +16,7 @@ use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::hosts::hidden_damage::{Harm, HarmKind};
 use crate::sim::hosts::{Host, PlannedRestart};
+use crate::trace::event::Act;
 
 impl Cluster<'_> {
     /// Handles a start that has refused. Only a node with a damaged disk may refuse.
@@ -29,7 +30,7 @@ impl Cluster<'_> {
             return self.node_panicked(hooks, host, &format!("the node refuses to start: {refusal}"));
         };
         let advice = refusal.advice();
-        self.note(|| format!("n{} refuses to start: {refusal}", host.0));
+        self.note(|| Act::remark_on(host.0, format!("refuses to start: {refusal}")));
         self.faults.timeline.add_consequence(self.now, "refused start", || {
             format!("of n{}: {}", host.0, damage_in_words(std::slice::from_ref(&harm)))
         });
@@ -59,7 +60,7 @@ impl Cluster<'_> {
     }
 
     fn note_operator(&mut self, host: HostId, deed: &str) {
-        self.note(|| format!("the operator of n{} {deed}", host.0));
+        self.note(|| Act::remark([host.0], format!("the operator of n{} {deed}", host.0)));
         self.faults.timeline.add_consequence(self.now, "the operator", || format!("of n{} {deed}", host.0));
     }
 
@@ -73,7 +74,8 @@ impl Cluster<'_> {
                 self.show(Some(host), ObservedEvent::Damage(DamageEvent::Stays { file, since: waited }));
                 self.hosts[host].hidden_damage = None;
             } else if needs_start && self.hosts.iter().all(Host::is_up) {
-                let source = Source::LastPhase(format!("n{} is restarted, because {file} is damaged", host.0));
+                let source =
+                    Source::LastPhase(Act::remark_on(host.0, format!("is restarted, because {file} is damaged")));
                 let restart = PlannedRestart::After(OPERATOR_TAKES);
                 self.inject(hooks, source, Effect::Crash { host, kind: Fault::Kill, restart });
             }

@@ -13,6 +13,8 @@ use crate::sim::hosts::Hosts;
 use crate::sim::net::Network;
 use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
+use crate::trace::Place;
+use crate::trace::event::{Act, Deed};
 
 /// The cuts of steps and of the nemesis that are in force.
 #[derive(Debug, Default)]
@@ -84,8 +86,8 @@ impl Cluster<'_> {
 
     pub(in crate::sim::cluster) fn end_cut(&mut self, number: u32) {
         let Some(Cut { links, .. }) = self.faults.cuts.in_force.remove(&number) else { return };
-        let named = list_links(&links, &self.hosts);
-        self.note(|| format!("{} links healed: {named}", links.len()));
+        let healed = places_of(&links, &self.hosts);
+        self.note(|| Act::of(Deed::LinksHealed { links: healed }));
         self.heal(&links);
     }
 
@@ -113,11 +115,7 @@ impl Network {
     }
 }
 
-/// Directions of links, in the words of the trace: `n0>n1 n1>c0 and 4 more`.
-pub(super) fn list_links(links: &[Link], hosts: &Hosts) -> String {
-    let name = |&(from, to): &Link| format!("{}>{}", hosts.named(&[from]), hosts.named(&[to]));
-    let more = (links.len() > LINKS_NAMED).then(|| format!("and {} more", links.len() - LINKS_NAMED));
-    Vec::from_iter(links.iter().take(LINKS_NAMED).map(name).chain(more)).join(" ")
+/// Directions of links, as the trace has them.
+pub(super) fn places_of(links: &[Link], hosts: &Hosts) -> Vec<(Place, Place)> {
+    links.iter().map(|&(from, to)| (hosts.place(from), hosts.place(to))).collect()
 }
-
-const LINKS_NAMED: usize = 12;

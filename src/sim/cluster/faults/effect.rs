@@ -1,13 +1,13 @@
 //! The one place in which a fault takes effect.
 //!
-//! A new [`Effect`] needs an arm in each of four functions: its kind, its sentence, what it does, and the step that repeats it.
+//! A new [`Effect`] needs an arm in each of four functions: its kind, its event, what it does, and the step that repeats it.
 //! If a step or the nemesis chooses the effect, it also needs its words in `timeline`.
 //! The driver that chooses an effect also checks its preconditions, because the nemesis and the steps have different ones.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::interpreter::words::{cut_in_words, groups_in_words, impairment_in_words};
+use crate::interpreter::acts;
 use crate::node::Input;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
@@ -17,7 +17,7 @@ use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::adapter_protocol::disk_errors::WriteError;
 use crate::sim::adapter_protocol::notices::Notice;
-use crate::sim::cluster::faults::cuts::list_links;
+use crate::sim::cluster::faults::cuts::places_of;
 use crate::sim::cluster::faults::enacted::{
     dies_in_recovery, nodes, nodes_or_clients, of_clock, of_crash, of_cuts, timed,
 };
@@ -28,9 +28,8 @@ use crate::sim::context::context;
 use crate::sim::hosts::hidden_damage::Harm;
 use crate::sim::hosts::{Hosts, PauseCause, PlannedRestart};
 use crate::sim::monitor::coverage::Situation;
-use crate::text::plain::rounded;
 use crate::time::Instant;
-use crate::trace::phrase::NodeFault;
+use crate::trace::event::{Act, BetweenOperations, Deed};
 
 /// The part of the simulator that has chosen an effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,11 +38,11 @@ pub(crate) enum Source {
     Step,
     /// The cluster itself: a disk that fails, or a part of another effect.
     Machine,
-    /// A phase after the faults, with its own sentence for the trace. Every run has these phases, so no step repeats their
+    /// A phase after the faults, with its own event for the trace. Every run has these phases, so no step repeats their
     /// faults.
-    LastPhase(String),
+    LastPhase(Act),
     /// The same for the drill of a quiet cluster. No scenario asks for it, so it counts as a fault only if the run then fails.
-    Drill(String),
+    Drill(Act),
 }
 
 /// A fault with its victims, or a step's order to end one. Where there is a `kind` of crash, it is a kill or a power loss.
@@ -141,7 +140,7 @@ pub(crate) struct Stop {
     /// The operation that is not carried out.
     pub next: Operation,
     /// The operations before and after the crash.
-    pub words: String,
+    pub between: BetweenOperations,
 }
 
 impl Cluster<'_> {
@@ -173,7 +172,7 @@ impl Cluster<'_> {
             self.faults.counts.add(kind);
         }
         let is_recorded = self.monitor.recorder().is_on();
-        if is_recorded && let Some(what) = effect.sentence(&source, &self.hosts) {
+        if is_recorded && let Some(what) = effect.act(&source, &self.hosts) {
             self.monitor.record_fault(self.now, kind, || what);
         }
         let event = self.monitor.recorder().last_event();
@@ -275,15 +274,17 @@ impl Cluster<'_> {
             Effect::Move { host, to } => self.move_node(hooks, host, to),
             Effect::ChangeAddress { host, ref address } => self.restart_at(hooks, host, address.clone()),
             Effect::Advertise { host, address } => self.advertise(hooks, host, address),
-            Effect::Drift { host } => {
-                self.faults.counts.add_described(Fault::Drift, || format!("the clock of n{} drifts", host.0));
-            }
+            Effect::Drift { host } => self.count_drift(host),
             Effect::MoveWallClock { host, by_ms, .. } => self.hosts[host].clock.jump(by_ms),
             Effect::Impair { impairment, ref hosts } => self.impair(hooks, source, impairment, hosts),
             Effect::ImpairNode { impairment, number, host } => self.impair_node(source, impairment, number, host),
             Effect::ImpairLinks { impairment, number, ref links, .. } => self.network.impair(impairment, number, links),
         }
         None
+    }
+
+    fn count_drift(&mut self, host: HostId) {
+        self.faults.counts.add_described(Fault::Drift, || Act::of(Deed::ClockDrifts { node: host.0 }));
     }
 
     fn pause(&mut self, host: HostId, lasting: Option<Duration>, cause: PauseCause) {
@@ -413,65 +414,58 @@ impl Effect {
         }
     }
 
-    /// Its line in the trace, if it has one of its own.
-    fn sentence(&self, source: &Source, hosts: &Hosts) -> Option<String> {
+    /// Its event in the trace, if it has one of its own.
+    fn act(&self, source: &Source, hosts: &Hosts) -> Option<Act> {
+        let on = |host: HostId, deed| Act::on(host.0, deed);
+        let crash =
+            |kind, between| if kind == Fault::Power { Deed::LosesPower { between } } else { Deed::Killed { between } };
         Some(match *self {
-            Effect::Crash { host, kind: Fault::Power, .. } => NodeFault::PowerLoss.on(host.0),
-            Effect::Crash { host, .. } => format!("n{} killed", host.0),
-            Effect::Stop(ref stop) if stop.kind == Fault::Power => {
-                NodeFault::PowerLoss.detailed(stop.host.0, &stop.words)
-            }
-            Effect::Stop(ref stop) => format!("n{} killed: {}", stop.host.0, stop.words),
-            Effect::KillTwice { host, .. } => format!("n{} killed, and again while it recovers", host.0),
-            Effect::CrashInRecovery { host, .. } => format!("n{} dies while it recovers", host.0),
-            Effect::Restart { host } if !hosts[host].is_started() => format!("n{} started", host.0),
-            Effect::Pause { host, lasting: Some(lasting) } if *source == Source::Nemesis => {
-                NodeFault::Pause.lasting(host.0, lasting)
-            }
-            Effect::Pause { host, .. } => NodeFault::Pause.on(host.0),
-            Effect::StallProcess { host, lasting } => NodeFault::Pause.lasting(host.0, lasting) + ": its task stalls",
-            Effect::Shutdown { host, .. } => format!("n{} is asked to stop", host.0),
-            Effect::Resign { host } => format!("n{} is asked to resign", host.0),
+            Effect::Crash { host, kind, .. } => on(host, crash(kind, None)),
+            Effect::Stop(ref stop) => on(stop.host, crash(stop.kind, Some(Box::new(stop.between.clone())))),
+            Effect::KillTwice { host, .. } => on(host, Deed::KilledTwice),
+            Effect::CrashInRecovery { host, .. } => on(host, Deed::DiesInRecovery),
+            Effect::Restart { host } if !hosts[host].is_started() => on(host, Deed::Started),
+            Effect::Pause { host, lasting } if *source == Source::Nemesis => on(host, Deed::Paused { lasting }),
+            Effect::Pause { host, .. } => on(host, Deed::Paused { lasting: None }),
+            Effect::StallProcess { host, lasting } => on(host, Deed::Stalls { lasting }),
+            Effect::Shutdown { host, .. } => on(host, Deed::AskedToStop),
+            Effect::Resign { host } => on(host, Deed::AskedToResign),
             Effect::Wipe { host } | Effect::Reformat { host, .. } | Effect::ReplaceDisk { host } => {
-                NodeFault::DiskLoss.on(host.0)
+                on(host, Deed::LosesDisk)
             }
             Effect::Corrupt { host, ref harms } => {
-                let fault = if hosts[host].is_up() { NodeFault::SilentCorruption } else { NodeFault::Corruption };
-                fault.detailed(host.0, damage_in_words(harms))
+                on(host, Deed::Corrupted { is_running: hosts[host].is_up(), damage: damage_in_words(harms) })
             }
-            Effect::DamageFile { host, ref what } => NodeFault::Corruption.detailed(host.0, what),
+            Effect::DamageFile { host, ref what } => {
+                on(host, Deed::Corrupted { is_running: false, damage: what.clone() })
+            }
             Effect::PauseTask { host, lasting, ref place } => {
-                format!("a task of n{} is paused for {lasting:?} in {place}", host.0)
+                Act::of(Deed::TaskPaused { node: host.0, lasting, code: place.clone() })
             }
-            Effect::FailSync { host } => format!("sync fails on n{}", host.0),
-            Effect::StopOnFullDisk { host } => format!("n{} stops: its disk is full", host.0),
-            Effect::SyncError { host, ref file, .. } => format!("a sync of {file} fails on n{}", host.0),
-            Effect::WriteError { host, ref file, error } => format!("a write of {file} fails on n{}: {error}", host.0),
+            Effect::FailSync { host } => Act::of(Deed::SyncFails { node: host.0, file: None }),
+            Effect::StopOnFullDisk { host } => on(host, Deed::StopsOnFullDisk),
+            Effect::SyncError { host, ref file, .. } => {
+                Act::of(Deed::SyncFails { node: host.0, file: Some(file.clone()) })
+            }
+            Effect::WriteError { host, ref file, error } => {
+                Act::of(Deed::WriteFails { node: host.0, file: file.clone(), error: error.to_string() })
+            }
             Effect::Cut { ref links, lasting, .. } => {
-                format!("{} links cut for {:?}: {}", links.len(), rounded(lasting?), list_links(links, hosts))
+                Act::of(Deed::LinksCut { links: places_of(links, hosts), lasting: lasting? })
             }
-            Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts.len()),
-            Effect::ConnectOnly { ref groups, .. } => {
-                format!("connected are only {}", groups_in_words(groups, hosts.len()))
-            }
-            Effect::Reset { .. } => "a connection is reset".to_owned(),
-            Effect::Heal { hosts: None } => "all links healed".to_owned(),
-            Effect::Heal { hosts: Some(ref healed) } => format!("all links of {} healed", hosts.named(healed)),
-            Effect::HealLinks { groups: [ref some, ref others] } => {
-                format!("links between {} and {} healed", hosts.named(some), hosts.named(others))
-            }
-            Effect::ChangeAddress { host, ref address } => format!("n{} moves to the host {address}", host.0),
-            Effect::Advertise { host, address: Advertised::NoHost } => {
-                format!("n{} restarts with listeners that have no host", host.0)
-            }
+            Effect::CutBetween { kind, ref groups, .. } => acts::cut(kind, groups, hosts.len()),
+            Effect::ConnectOnly { ref groups, .. } => acts::connect_only(groups, hosts.len()),
+            Effect::Reset { .. } => Act::of(Deed::ConnectionReset { link: None }),
+            Effect::Heal { hosts: ref healed } => acts::heal(healed.as_deref(), hosts.len()),
+            Effect::HealLinks { ref groups } => acts::heal_between(groups, hosts.len()),
+            Effect::ChangeAddress { host, ref address } => on(host, Deed::Moves { host: address.to_string() }),
+            Effect::Advertise { host, address: Advertised::NoHost } => on(host, Deed::Advertises { host: None }),
             Effect::Advertise { host, address } => {
-                format!("n{} restarts, and advertises the host {}", host.0, hosts[host].host_advertised_as(address))
+                on(host, Deed::Advertises { host: Some(hosts[host].host_advertised_as(address).to_string()) })
             }
-            Effect::MoveWallClock { host, by_ms, .. } => format!("the wall clock of n{} moves by {by_ms} ms", host.0),
-            Effect::ImpairNode { ref impairment, host, .. } => impairment_in_words(impairment, &format!("n{}", host.0)),
-            Effect::ImpairLinks { ref impairment, groups: [ref some, ref others], .. } => {
-                impairment_in_words(impairment, &format!("{} and {}", hosts.named(some), hosts.named(others)))
-            }
+            Effect::MoveWallClock { host, by_ms, .. } => Act::of(Deed::WallClockMoves { node: host.0, by_ms }),
+            Effect::ImpairNode { ref impairment, host, .. } => acts::impair(impairment, &[vec![host]], hosts.len()),
+            Effect::ImpairLinks { ref impairment, ref groups, .. } => acts::impair(impairment, groups, hosts.len()),
             Effect::PlanCrashInRecovery { .. }
             | Effect::KeepDown { .. }
             | Effect::Restart { .. }
@@ -490,21 +484,19 @@ mod tests {
     use super::*;
     use crate::scenario::Scenario;
     use crate::sim::decide::Decider;
+    use crate::trace::Place;
+    use crate::trace::event::NodeFault;
     use crate::trace::recorder::Trace;
-    use crate::trace::typed::Kind;
-    use crate::trace::{EventKind, Place};
 
     #[test]
-    fn reports_know_the_victim_of_a_fault_by_its_sentence() {
+    fn reports_know_the_victim_of_a_fault() {
         let scenario = Scenario::parse("three.json", r#"{ "about": "Three voters.", "version": 1, "voters": 3 }"#, &[]);
         let plan = scenario.expect("a scenario").plan(1, "three");
         let hosts = Hosts::new(&plan, &Decider::of(&plan, Trace::Digest));
         let read = |effect: &Effect| {
-            let stored =
-                EventKind::Fault { kind: None, what: effect.sentence(&Source::Step, &hosts).expect("a sentence") };
-            let Kind::Fault(fault) = Kind::of(&stored) else { panic!("no fault: {stored:?}") };
-            assert_eq!(fault.places, [Place::Node(1)], "{stored:?}");
-            (fault.node, fault.effect)
+            let act = effect.act(&Source::Step, &hosts).expect("an event");
+            assert_eq!(act.places(), [Place::Node(1)], "{act:?}");
+            (act.node, act.effect())
         };
         let (host, restart, file) = (HostId(1), PlannedRestart::Drawn, || "wal".to_owned());
         let on_the_process = [
@@ -517,8 +509,8 @@ mod tests {
             (Effect::StallProcess { host, lasting: Duration::ZERO }, Some(NodeFault::Pause)),
             (Effect::Shutdown { host, within: Duration::ZERO, restart }, None),
             (Effect::Resign { host }, None),
-            (Effect::Wipe { host }, Some(NodeFault::DiskLoss)),
-            (Effect::ReplaceDisk { host }, Some(NodeFault::DiskLoss)),
+            (Effect::Wipe { host }, Some(NodeFault::DataLoss)),
+            (Effect::ReplaceDisk { host }, Some(NodeFault::DataLoss)),
             (Effect::StopOnFullDisk { host }, None),
             (Effect::ChangeAddress { host, address: "elsewhere".into() }, None),
             (Effect::Advertise { host, address: Advertised::NoHost }, None),

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::scenario::Fault;
+use crate::trace::event::Act;
 
 /// How many faults of each kind happened in one run.
 #[derive(Clone, Debug)]
 pub struct FaultCounts {
     counts: [u64; Fault::ALL.len()],
     /// Descriptions of the faults of this step, if the run is recorded.
-    told: Option<Vec<(Fault, String)>>,
+    told: Option<Vec<(Fault, Act)>>,
 }
 
 impl Default for FaultCounts {
@@ -25,22 +26,22 @@ impl FaultCounts {
     }
 
     /// Counts a fault that no other event of the trace shows, and describes it.
-    pub(crate) fn add_described(&mut self, kind: Fault, what: impl FnOnce() -> String) {
+    pub(crate) fn add_described(&mut self, kind: Fault, act: impl FnOnce() -> Act) {
         self.add(kind);
         if self.told.is_some() {
-            self.tell(kind, what);
+            self.tell(kind, act);
         }
     }
 
     /// Cold, so that descriptions take no room in the code of runs that are not recorded.
     #[cold]
     #[inline(never)]
-    fn tell(&mut self, kind: Fault, what: impl FnOnce() -> String) {
-        self.told.get_or_insert_default().push((kind, what()));
+    fn tell(&mut self, kind: Fault, act: impl FnOnce() -> Act) {
+        self.told.get_or_insert_default().push((kind, act()));
     }
 
     /// The descriptions since the last call.
-    pub(crate) fn take_descriptions(&mut self) -> Vec<(Fault, String)> {
+    pub(crate) fn take_descriptions(&mut self) -> Vec<(Fault, Act)> {
         self.told.as_mut().map(std::mem::take).unwrap_or_default()
     }
 

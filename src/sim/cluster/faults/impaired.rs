@@ -20,8 +20,8 @@ use crate::sim::hosts::{Host, State};
 use crate::sim::net::Network;
 use crate::sim::queue::Queue;
 use crate::sim::scheduled::{ClusterEvent, Scheduled};
-use crate::text::plain::rounded;
 use crate::time::Instant;
+use crate::trace::event::{Act, Deed};
 
 pub use crate::sim::cluster::faults::held::{Held, Link};
 
@@ -101,13 +101,18 @@ impl Cluster<'_> {
                 Fault::DiskFull => self.end_write_faults(host),
                 _ => {}
             }
-            self.note(|| format!("{} on n{} ends", impairment.kind.name(), host.0));
+            self.note(|| Act::remark([host.0], format!("{} on n{} ends", impairment.kind.name(), host.0)));
         }
     }
 
     pub(super) fn end_on_links(&mut self, ends: impl Fn(&Held<Link>) -> bool) {
         for Held { on: (one, other), impairment, .. } in self.network.impaired.take(ends) {
-            self.note(|| format!("{} between n{} and n{} ends", impairment.kind.name(), one.0, other.0));
+            self.note(|| {
+                Act::remark(
+                    [one.0, other.0],
+                    format!("{} between n{} and n{} ends", impairment.kind.name(), one.0, other.0),
+                )
+            });
         }
     }
 
@@ -128,7 +133,7 @@ impl Cluster<'_> {
             return 0;
         };
         let more = self.hosts[host].stream.between(least as u64, most as u64);
-        let what = || format!("a sync of n{} takes {:?} longer", host.0, rounded(Duration::from_nanos(more)));
+        let what = || Act::of(Deed::SyncTakesLonger { node: host.0, more: Duration::from_nanos(more) });
         self.faults.counts.add_described(Fault::SlowSync, what);
         more
     }

@@ -23,7 +23,7 @@ use crate::sim::hosts::Host;
 use crate::sim::hosts::hidden_damage::{Harm, HarmKind, HiddenDamage};
 use crate::sim::monitor::marks::{DamagePoint, Marks};
 use crate::time::Instant;
-use crate::trace::phrase::SnapshotEvent;
+use crate::trace::event::SnapshotEvent;
 
 impl Cluster<'_> {
     /// Whether a node runs with a sound disk that has synced bytes, and must notice their damage.
@@ -294,7 +294,7 @@ mod tests {
         for seed in 1..=40 {
             let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
             let outcome = run(&scenario.plan(seed, "lone"), options).outcome;
-            let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.ends_with("quorum-state is missing"));
+            let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().ends_with("quorum-state is missing"));
             lost_states += usize::from(outcome.trace.iter().any(is_loss));
             if let Verdict::Violated(violation) = outcome.verdict {
                 // If records are lost, the log begins again, which other properties notice.

@@ -14,6 +14,7 @@ use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::hosts::{Downtime, Hosts};
 use crate::time::Instant;
+use crate::trace::event;
 use crate::trace::recorder::Trace;
 use crate::trace::run_timeline::{Act, End, Entry, EntryKind, Reach};
 
@@ -83,8 +84,8 @@ impl Timeline {
         std::mem::take(&mut self.entries)
     }
 
-    pub(super) fn add_last_phase(&mut self, now: Instant, sentence: &str) {
-        self.add_entry(now, || EntryKind::LastPhase(sentence.to_owned()));
+    pub(super) fn add_last_phase(&mut self, now: Instant, act: &event::Act) {
+        self.add_entry(now, || EntryKind::LastPhase(act.to_string()));
     }
 
     /// Adds a result of an earlier fault.

@@ -29,6 +29,7 @@ use crate::sim::hosts::outsider::OtherLog;
 use crate::sim::net::{FlowControl, HostState};
 use crate::sim::panics::panic_message;
 use crate::sim::roster::Roster;
+use crate::trace::event::Act;
 
 impl Cluster<'_> {
     /// Starts a node that has just lost its disk on a wrong one, if the plan has these. Returns the time until the operator notices.
@@ -46,10 +47,12 @@ impl Cluster<'_> {
         }
         let last = self.monitor.ledger().committed().last().map(|mark| (mark.epoch, mark.end));
         let log = OtherLog::draw(&mut self.hosts[host].stream, last.unwrap_or_default(), &others);
-        let what =
-            format!("n{} runs on the disk of another quorum: offsets 0..{} of epoch {}", host.0, log.end, log.epoch);
+        let what = Act::remark_on(
+            host.0,
+            format!("runs on the disk of another quorum: offsets 0..{} of epoch {}", log.end, log.epoch),
+        );
         self.note(|| what.clone());
-        self.faults.timeline.add_consequence(self.now, "wrong disk", || what);
+        self.faults.timeline.add_consequence(self.now, "wrong disk", || what.to_string());
         self.hosts.configure_addresses(host);
         let (state, mut outputs) = (&mut self.hosts[host], Vec::new());
         (state.state, state.timer) = (State::Down, None);
@@ -64,7 +67,9 @@ impl Cluster<'_> {
     /// Ends the outsider of this machine, if it has one.
     pub(in crate::sim::cluster) fn remove_wrong_disk(&mut self, host: HostId) {
         if self.hosts[host].outsider.take().is_some() {
-            self.note(|| format!("the operator of n{} replaces the wrong disk by an empty one", host.0));
+            self.note(|| {
+                Act::remark([host.0], format!("the operator of n{} replaces the wrong disk by an empty one", host.0))
+            });
             self.network.host_down(context!(self), host, HostState::Down);
             self.monitor.forget_process(host);
         }

@@ -14,6 +14,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
 use crate::sim::limits::{Clocks, by_any_clock, prompt};
+use crate::trace::event::Act;
 
 impl Settle {
     /// A node has installed a snapshot. It cannot know whether that holds its append, so it owes no answer.
@@ -36,7 +37,7 @@ impl Ending {
         };
         for host in Vec::from_iter(cluster.roster().nodes().filter(serves)) {
             for request in [OwnRequest::Read, OwnRequest::Append] {
-                cluster.note(|| format!("n{} gets {}, in a quiet cluster", host.0, in_words(&request)));
+                cluster.note(|| Act::remark_on(host.0, format!("gets {}, in a quiet cluster", in_words(&request))));
                 self.settle.calm_requests.push((host, in_words(&request)));
                 self.settle.examined_at = cluster.now();
                 cluster.request_of_core(host, request);

@@ -34,7 +34,7 @@ use crate::sim::drivers::ending::Ending;
 use crate::sim::hosts::PlannedRestart;
 use crate::sim::limits::{Clocks, SLOW_READ, by_any_clock, fetch_timeout_max, prompt};
 use crate::time::Instant;
-use crate::trace::phrase::NodeFault;
+use crate::trace::event::{Act, Deed};
 
 /// The drill of a run, and its progress.
 #[derive(Debug)]
@@ -71,8 +71,8 @@ enum Kind {
 /// The fault with which a drill begins.
 #[derive(Debug)]
 pub(crate) struct DrillFault {
-    /// Its sentence in the trace.
-    pub what: String,
+    /// Its event in the trace.
+    pub what: Act,
     pub effect: Effect,
     /// The requests that the examiner sends meanwhile.
     pub probes: Option<ProbeSet>,
@@ -181,7 +181,7 @@ impl Ending {
             && cluster.cores().promises(cluster.plan(), leader, Promise::PromptHandover)
             && self.drills.stream.chance(1, 2)
         {
-            cluster.note(|| format!("n{} gets an append, just before it resigns", leader.0));
+            cluster.note(|| Act::remark_on(leader.0, "gets an append, just before it resigns"));
             cluster.request_of_core(leader, OwnRequest::Append);
         }
     }
@@ -217,11 +217,11 @@ impl Ending {
         cluster.show(None, ObservedEvent::HandedOver(&handover));
         let (drill, effect) = match stop_within {
             Some(within) => {
-                (NodeFault::StopDrill, Effect::Shutdown { host: leader, within, restart: PlannedRestart::Drawn })
+                (Deed::StopDrill, Effect::Shutdown { host: leader, within, restart: PlannedRestart::Drawn })
             }
-            None => (NodeFault::ResignDrill, Effect::Resign { host: leader }),
+            None => (Deed::ResignDrill, Effect::Resign { host: leader }),
         };
-        DrillFault { what: drill.on(leader.0), effect, probes: None }
+        DrillFault { what: Act::on(leader.0, drill), effect, probes: None }
     }
 
     /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
@@ -256,7 +256,12 @@ impl Ending {
         };
         if !cluster.cores().keeps_kafkas_timers() && self.drills.stream.index(2) == 1 {
             self.drills.cut_only_from = Some(leader);
-            cluster.note(|| format!("the next cut is only between n{} and the leader n{}", node.0, leader.0));
+            cluster.note(|| {
+                Act::remark(
+                    [node.0, leader.0],
+                    format!("the next cut is only between n{} and the leader n{}", node.0, leader.0),
+                )
+            });
         }
         cluster.show(None, ObservedEvent::Drilled(Drill::FollowerCut { node: node.index() }));
         self.cut_off(cluster, node, lasts * 2, None, ProbeSet::FollowerCut(node.index()))
@@ -286,7 +291,7 @@ impl Ending {
     ) -> DrillFault {
         self.drills.stage = Stage::Cut { node, until: cluster.now() + at_most, led };
         let effect = Effect::Cut { kind: Fault::Isolate, links: self.cut_links(cluster, node, led), lasting: None };
-        DrillFault { what: NodeFault::IsolationDrill.on(node.0), effect, probes: Some(probes) }
+        DrillFault { what: Act::on(node.0, Deed::IsolationDrill), effect, probes: Some(probes) }
     }
 
     /// Whether a node is still cut off. It is reconnected when its time is over. A leader is reconnected earlier, when
@@ -304,7 +309,7 @@ impl Ending {
             return true;
         }
         cluster.heal(&self.cut_links(cluster, node, led));
-        cluster.note(|| format!("n{} is reconnected", node.0));
+        cluster.note(|| Act::remark_on(node.0, "is reconnected"));
         cluster.show(None, ObservedEvent::Drilled(Drill::Healed));
         self.drills.stage = Stage::Over { since: cluster.now() };
         false

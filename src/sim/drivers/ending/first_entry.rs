@@ -11,6 +11,7 @@ use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::hosts::Host;
+use crate::trace::event::Act;
 
 impl Ending {
     /// Sends the append when the leader has needed it for an election timeout.
@@ -23,7 +24,7 @@ impl Ending {
             >= cluster.plan().settings.election_timeout
         {
             self.without_entry_since = None;
-            cluster.note(|| format!("n{} gets an append, so that it can commit its log", leader.0));
+            cluster.note(|| Act::remark_on(leader.0, "gets an append, so that it can commit its log"));
             let value = record_own_append(cluster);
             cluster.request_of_core(leader, OwnRequest::RecordedAppend { value });
         }

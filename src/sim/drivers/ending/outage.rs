@@ -21,6 +21,7 @@ use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::hosts::PlannedRestart;
 use crate::time::Instant;
+use crate::trace::event::Act;
 
 /// An outage that lasts.
 #[derive(Debug)]
@@ -72,13 +73,15 @@ impl Outage {
     }
 
     /// Its fault in words.
-    pub fn fault(&self) -> String {
+    pub fn fault(&self) -> Act {
         let node = self.absent.0;
         match self.kind {
-            Kind::Down => format!("n{node} stays down"),
-            Kind::Paused => format!("n{node} stays paused"),
-            Kind::Isolated => format!("n{node} stays cut off"),
-            Kind::CutFrom(leader) => format!("the link between n{} and n{node} stays cut", leader.0),
+            Kind::Down => Act::remark_on(node, "stays down"),
+            Kind::Paused => Act::remark_on(node, "stays paused"),
+            Kind::Isolated => Act::remark_on(node, "stays cut off"),
+            Kind::CutFrom(leader) => {
+                Act::remark([leader.0, node], format!("the link between n{} and n{node} stays cut", leader.0))
+            }
         }
     }
 
@@ -152,7 +155,7 @@ impl Ending {
             self.outage = Some(outage);
             return false;
         }
-        let (fault, waited) = (outage.fault(), cluster.now().since(outage.began));
+        let (fault, waited) = (outage.fault().to_string(), cluster.now().since(outage.began));
         let end = OutageEnd {
             fault,
             waited,
@@ -163,7 +166,7 @@ impl Ending {
         cluster.show(Some(behind.unwrap_or(outage.absent)), ObservedEvent::OutageEnded(&end));
         let goes_on = !cluster.monitor().run_judge().is_over();
         if goes_on {
-            cluster.note(|| format!("the outage of n{} is over", outage.absent.0));
+            cluster.note(|| Act::remark([outage.absent.0], format!("the outage of n{} is over", outage.absent.0)));
         }
         goes_on
     }

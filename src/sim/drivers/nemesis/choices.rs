@@ -17,6 +17,7 @@ use crate::sim::drivers::script::effects::move_node;
 use crate::sim::hosts::{CrashMoment, PlannedRestart};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::net::HostState;
+use crate::trace::event::Act;
 
 /// The nemesis during the choice of one fault.
 pub(in crate::sim::drivers) struct Chooser<'a, 'p> {
@@ -212,7 +213,7 @@ impl Chooser<'_, '_> {
         for (host, to) in moves {
             match move_node(self.cluster, host, to) {
                 Ok(effect) => effects.extend(effect),
-                Err(why_not) => self.cluster.note(|| why_not),
+                Err(why_not) => self.cluster.note(|| Act::remark([host.0], why_not)),
             }
         }
         effects

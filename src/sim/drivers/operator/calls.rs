@@ -23,6 +23,7 @@ use crate::sim::hosts::addresses::{at_host, for_clients};
 use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::scheduled::Timer;
+use crate::trace::event::Act;
 
 /// The next step towards a goal, by a leader's description.
 #[derive(Debug)]
@@ -149,7 +150,7 @@ impl Operator {
         let (Some(first), second) = (self.wishes.front().copied(), self.wishes.get(1).copied()) else { return };
         match self.need(cluster, first, quorum) {
             Need::Nothing => {
-                cluster.note(|| format!("the operator has reached its goal to {}", first.goal));
+                cluster.note(|| first.goal.remark("has reached its goal to"));
                 self.end_wish(cluster, 0);
             }
             Need::Request(request) if self.may_ask(cluster, first, &request, quorum) => {
@@ -219,7 +220,7 @@ impl Operator {
         let slip = self.wishes[place].refusal.is_none().then(|| self.draw_slip(cluster, &request)).flatten();
         let (request, place) = slip.map_or((request, Some(place)), |slip| (slip, None));
         let what = in_words(&request, place, cluster.hosts());
-        cluster.note(|| format!("the operator asks n{} to {what}", to.0));
+        cluster.note(|| Act::remark([to.0], format!("the operator asks n{} to {what}", to.0)));
         self.begin_call(cluster, to, Some((request, place)));
     }
 
@@ -231,14 +232,15 @@ impl Operator {
         response: Option<ChangeResponse>,
     ) {
         let (what, node) = (in_words(request, place, cluster.hosts()), from.0);
-        cluster.note(|| match &response {
+        let words = || match &response {
             None => format!("the operator gets no answer from n{node} to its request to {what}"),
             Some(ChangeResponse { error: NONE, .. }) => format!("the operator's request to {what} succeeds at n{node}"),
             Some(ChangeResponse { error, message }) => {
                 let reason = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
                 format!("the operator's request to {what} ends at n{node} with {}{reason}", errors::describe(*error))
             }
-        });
+        };
+        cluster.note(|| Act::remark([node], words()));
         let error = response.map_or(REQUEST_TIMED_OUT, |response| response.error);
         let Some(place) = place else { return };
         let Some(wish) = self.wishes.get_mut(place) else { return };

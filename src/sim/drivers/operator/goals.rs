@@ -21,6 +21,7 @@ use crate::sim::drivers::operator::joins::Joins;
 use crate::sim::drivers::operator::{Goal, Operator, Wish};
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
+use crate::trace::event::Act;
 
 impl Operator {
     pub(crate) fn new(host: HostId, decider: &Decider, server_draws: Rc<RefCell<Prng>>) -> Operator {
@@ -83,7 +84,7 @@ impl Operator {
             self.next_node = None;
             self.wake_after(cluster, |_| Duration::ZERO);
         }
-        cluster.note(|| format!("the operator wants to {goal}"));
+        cluster.note(|| goal.remark("wants to"));
     }
 
     /// The same for the goal of a step.
@@ -100,7 +101,7 @@ impl Operator {
 
     /// Gives up the first goal. If a step has given it, that step has missed.
     pub(super) fn drop_goal(&mut self, cluster: &mut Cluster<'_>, cause: MissCause, why: String) {
-        cluster.note(|| why.clone());
+        cluster.note(|| Act::remark([], &why));
         let step = self.wishes.front().and_then(|wish| wish.step);
         self.dropped_goals.extend(step.map(|step| MissedStep { step, cause, why }));
         self.end_wish(cluster, 0);
@@ -243,7 +244,7 @@ mod tests {
         let (actions, finished) = (world.cluster.faults().enacted.actions().to_vec(), world.finish());
         assert_eq!(finished.outcome.verdict, Verdict::Passed);
         let lines = finished.outcome.trace.iter().filter_map(|event| match &event.kind {
-            EventKind::Fault { what, .. } => what.strip_prefix("the operator").map(str::to_owned),
+            EventKind::Fault(act) => act.to_string().strip_prefix("the operator").map(str::to_owned),
             _ => None,
         });
         (actions, lines.collect())

@@ -12,6 +12,7 @@ use crate::sim::adapter_protocol::own_requests::{DEFINITE, MemberChange, OwnRequ
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::calls::pause_between_calls;
 use crate::sim::drivers::operator::{Goal, Operator};
+use crate::trace::event::Act;
 
 impl Operator {
     /// Ends the first goal, or sends a request.
@@ -25,7 +26,7 @@ impl Operator {
         };
         match with_goals(&committed, [first]) {
             wanted if wanted == committed && !self.needs_member_change(cluster, first) => {
-                cluster.note(|| format!("the operator has reached its goal to {first}"));
+                cluster.note(|| first.remark("has reached its goal to"));
                 self.end_wish(cluster, 0);
             }
             wanted if wanted.is_empty() => {
@@ -66,7 +67,8 @@ impl Operator {
         request: impl FnOnce() -> String,
     ) {
         let outcome = error.map_or("succeeds".to_owned(), |code| format!("ends with error {code}"));
-        cluster.note(|| format!("the operator's request {} {outcome} at n{}", request(), from.0));
+        cluster
+            .note(|| Act::remark([from.0], format!("the operator's request {} {outcome} at n{}", request(), from.0)));
     }
 
     fn ask_leader(&mut self, cluster: &mut Cluster<'_>, leader: HostId, first: Goal, second: Option<Goal>) {
@@ -92,14 +94,16 @@ impl Operator {
         if voters == present || voters.is_empty() {
             return;
         }
-        cluster.note(|| format!("the operator asks n{} for the voters {}", leader.0, names(&voters)));
+        cluster.note(|| {
+            Act::remark([leader.0], format!("the operator asks n{} for the voters {}", leader.0, names(&voters)))
+        });
         self.calls += 1;
         let call = self.calls;
         cluster.request_of_core(leader, OwnRequest::Change { voters, records, call });
     }
 
     fn ask_for_member(&mut self, cluster: &mut Cluster<'_>, leader: HostId, change: MemberChange) {
-        cluster.note(|| format!("the operator asks n{} to {change}", leader.0));
+        cluster.note(|| Act::remark([leader.0], format!("the operator asks n{} to {change}", leader.0)));
         self.calls += 1;
         let call = self.calls;
         self.joins.on_call(call);

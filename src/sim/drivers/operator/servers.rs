@@ -49,7 +49,7 @@ impl Operator {
             self.wake_after(cluster, |plan| plan.settings.election_timeout);
             return None;
         };
-        cluster.note(|| format!("the operator has reached its goal to {goal}"));
+        cluster.note(|| goal.remark("has reached its goal to"));
         Some(node)
     }
 }

@@ -15,6 +15,7 @@ use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::drivers::Drivers;
 use crate::sim::drivers::script::effects::{self, Choice};
 use crate::sim::scheduled::Timer;
+use crate::trace::event::Act;
 
 /// A fault may call the hooks of any driver, so a step needs all of them.
 struct Acting<'a, 'c> {
@@ -114,7 +115,7 @@ impl Driver for Acting<'_, '_> {
 
     /// Says why in the trace, too.
     fn miss(&mut self, cause: MissCause, why: String) {
-        self.cluster.note(|| why.clone());
+        self.cluster.note(|| Act::remark([], &why));
         if cause == MissCause::StateOfRun {
             self.cluster.timeline_mut().add_miss(&why);
         }

@@ -53,7 +53,9 @@ fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {
         let finished = run(&scenario.plan(seed, "mixed"), options);
         assert_eq!(finished.outcome.verdict, Verdict::Passed, "seed {seed}");
         let elections = finished.outcome.trace.iter().filter_map(|event| match (&event.kind, event.place) {
-            (EventKind::State { what }, Place::Node(node)) if what.starts_with("leader@") => Some((event.at, node)),
+            (EventKind::State(what), Place::Node(node)) if what.to_string().starts_with("leader@") => {
+                Some((event.at, node))
+            }
             _ => None,
         });
         let elections: Vec<_> = elections.collect();
@@ -120,7 +122,7 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
         let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
         let outcome = run(&fit(scenario.plan(1, "broker")), options).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "{switch}");
-        let is_sync = |kind: &EventKind| matches!(kind, EventKind::Disk { what } if what.contains("sync") && what.contains(".log"));
+        let is_sync = |kind: &EventKind| matches!(kind, EventKind::Disk(what) if what.to_string().contains("sync") && what.to_string().contains(".log"));
         outcome.trace.iter().filter(|event| event.place == Place::Node(3) && is_sync(&event.kind)).count()
     };
     assert_eq!(syncs_of_log("+real_fetch_wait"), 0);

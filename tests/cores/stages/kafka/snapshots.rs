@@ -39,7 +39,8 @@ fn catch_up(others: Option<&str>, late: Option<&str>, trace: Trace) -> Outcome {
 fn assert_catches_up(others: Option<&str>, late: Option<&str>) -> Outcome {
     let outcome = catch_up(others, late, Trace::Recorded);
     let count = |words: &str| {
-        let has_words = |kind: &EventKind| matches!(kind, EventKind::State { what } if what.starts_with(words));
+        let has_words =
+            |kind: &EventKind| matches!(kind, EventKind::State(what) if what.to_string().starts_with(words));
         outcome.trace.iter().filter(|event| event.place == Place::Node(2) && has_words(&event.kind)).count()
     };
     let counts = ["has installed snapshot", "restores its state", "has saved snapshot"].map(count);

@@ -20,7 +20,7 @@ fn kafka_is_upgraded_one_node_after_the_other() {
     let plan = Scenario::parse("rolling_upgrade.json", &text, &[]).expect("a scenario").plan(1, "rolling_upgrade");
     let recorded = run(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
     assert_eq!(recorded.outcome.verdict, Verdict::Passed);
-    let is_upgrade = |kind: &EventKind| matches!(kind, EventKind::Started { what, .. } if what.starts_with("upgraded"));
+    let is_upgrade = |kind: &EventKind| matches!(kind, EventKind::Started { start, .. } if start.to_string().starts_with("upgraded"));
     assert_eq!(recorded.outcome.trace.iter().filter(|event| is_upgrade(&event.kind)).count(), 3);
     assert!(recorded.core_log.contains("INFO"), "{}", recorded.core_log);
     let unrecorded = run(&plan, RunOptions::default());

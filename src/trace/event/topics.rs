@@ -1,26 +1,9 @@
 //! The sentences of the `State` events in which clients report records, transactions and offsets.
 
 use crate::history::topics::{Cleanup, Ending, Isolation, Sending, TopicEvent};
-use crate::text::plain;
-use crate::trace::typed::{State, Text};
 
-/// The text of the event with this number: `topic event 7: value 3 is acknowledged at offset 12`.
-pub(crate) fn text(number: usize, event: TopicEvent<'_>) -> String {
-    plain::line(format!("{PREFIX}{number}: {}", sentence(event)))
-}
-
-impl<'e> Text<'e> {
-    /// The text of a topic event or a story event without its number.
-    pub fn without_number(self) -> &'e str {
-        self.0.split_once(": ").map_or(self.0, |(_, sentence)| sentence)
-    }
-}
-
-pub(super) fn parse(text: &str) -> Option<State> {
-    Some(State::TopicEvent { number: text.strip_prefix(PREFIX)?.split_once(": ")?.0.parse().ok()? })
-}
-
-fn sentence(event: TopicEvent<'_>) -> String {
+/// `value 3 is acknowledged at offset 12`.
+pub(super) fn sentence(event: TopicEvent<'_>) -> String {
     let part = |words: &str, number: Option<u64>| number.map_or(String::new(), |number| format!(" {words} {number}"));
     match event {
         TopicEvent::Partition { partition, cleanup: Cleanup::Delete } => format!("{partition} deletes old records"),
@@ -83,19 +66,5 @@ fn of_records(records: &[(u64, u64)]) -> String {
         [] => "no record".to_owned(),
         [(offset, value)] => format!("value {value} at offset {offset}"),
         [(first, _), .., (last, _)] => format!("{} records at the offsets {first} to {last}", records.len()),
-    }
-}
-
-const PREFIX: &str = "topic event ";
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_event_is_parsed_as_it_was_written() {
-        let written = text(7, TopicEvent::Unprotected { partition: Some("t-0"), offset: None, condition: "acks is 1" });
-        assert_eq!(parse(&written), Some(State::TopicEvent { number: 7 }));
-        assert_eq!(Text(&written).without_number(), "t-0 may lose data: acks is 1");
     }
 }
