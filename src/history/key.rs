@@ -81,7 +81,8 @@ impl Command {
     }
 
     /// The command on this key.
-    pub(crate) fn on(self, key: u32) -> KeyOperation {
+    #[doc(hidden)]
+    pub fn on(self, key: u32) -> KeyOperation {
         KeyOperation { key, command: self }
     }
 
