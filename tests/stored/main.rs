@@ -8,6 +8,7 @@
 //! | `fb8a05ca/kafka` | `sweep kafka_duplicates --seeds 1` with the same core; its trace has version 5 |
 //! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
 //! | `7589956e` | the command of `71d7556f`; its trace has version 6 |
+//! | `6bbeb495` | `run dense_clients --seed 2 --plant search_ends_at_batch`; its trace has version 7 |
 //! | `f4dfce89/baseline`, `f4dfce89/run` | `sweep light --seeds 6 --plant acks_when_flushed`, and its first run |
 //! | `f4dfce89/availability` | `sweep leader_killed --seeds 10` |
 //! | `f4dfce89/kept` | `keep standard --seed 2 --plant restarts_as_leader --runs-max 200` |
@@ -46,7 +47,7 @@ fn a_result_of_whole_kafka_gives_its_page_and_its_exports() {
 #[test]
 fn each_version_of_a_trace_is_stored() {
     let mut traces = vec!["../golden/stories/acks_when_flushed.kbed".to_owned()];
-    for result in ["e58c79c9", "35ae5ae9"].into_iter().chain(KAFKA_RUNS) {
+    for result in ["e58c79c9", "35ae5ae9"].into_iter().chain(KAFKA_RUNS).chain(["6bbeb495"]) {
         traces.push(format!("{result}/trace.kbed"));
     }
     for (version, trace) in (1..).zip(traces) {
@@ -72,6 +73,17 @@ fn a_trace_of_version_3_gives_its_deletes() {
     assert!(written("35ae5ae9", "report").contains("delete key 19 ⇒ ok"));
     assert!(written("35ae5ae9", "export --to porcupine").contains(r#"{"f":"delete","key":19"#));
     assert!(written("35ae5ae9", "export --to jepsen").contains(":value [19 nil]"));
+}
+
+#[test]
+fn a_trace_of_version_7_gives_the_fields_of_its_messages() {
+    let page = written("6bbeb495", "report");
+    for words in ["(leader_epoch=5 timestamp=1700001273288)", "offset=131 timestamp=1700001273289)"] {
+        assert!(page.contains(words), "the page lacks: {words}");
+    }
+    assert!(written("6bbeb495", "export --to perfetto").contains("leader of epoch 5"));
+    assert!(written("6bbeb495", "export --to shiviz").contains("VIOLATED answers_are_right"));
+    assert!(written("6bbeb495", "export --to jepsen").contains(":process :nemesis"));
 }
 
 #[test]
