@@ -173,7 +173,9 @@ fn the_rest_of_a_cut_is_what_its_pairs_have_not_named() {
 fn any_draws_no_node_that_is_the_other_end_of_its_pair() {
     let pairs = [r#"["leader", { "any": "voters" }]"#, r#"[{ "any": "voters" }, "leader"]"#];
     let cut = |pair| format!(r#"{{ "after": "500ms", "do": {{ "cut": [{pair}], "lasting": "100ms" }} }}"#);
-    let finished = run_steps("", &[pairs; 8].concat().into_iter().map(cut).collect::<Vec<_>>().join(", "));
+    let steps = Vec::from_iter([pairs; 8].concat().into_iter().map(cut)).join(", ");
+    // Before the first election, a cut finds no leader.
+    let finished = run_steps("", &steps.replacen(r#""after": "500ms""#, r#""at": "2s""#, 1));
     let cuts = under_faults(&finished).filter_map(|event| match &event.kind {
         EventKind::Fault(Act { deed: Deed::CutBetween { is_one_way: false, some, others }, .. }) => {
             Some((some, others))
