@@ -229,7 +229,9 @@ fn what_is_written_in_json_lines_is_read_back() {
             |ask: Invocation, told: Completion| history.push(operation(ask, Outcome::Ok(told), case, case + 1));
         by_key(Invocation::get(3), Completion::Got { value: None });
         by_key(Invocation::get(4), Completion::Got { value: Some(foreign_value(case)) });
-        by_key(Invocation::put(3, value_number(ClientId(2), 7)), Completion::Written { offset: Some(case) });
+        // A file has 0 for a write without an offset.
+        let offset = (case > 0).then_some(case);
+        by_key(Invocation::put(3, value_number(ClientId(2), 7)), Completion::Written { offset });
         by_key(
             Invocation::cas(3, None, 5),
             Completion::Compared { offset: Some(9), found: Some(value_number(ClientId(2), 7)) },
