@@ -253,6 +253,7 @@ impl ProducerTable {
 
     /// The number of known producers.
     #[doc(hidden)]
+    #[expect(clippy::len_without_is_empty, reason = "only tests count the producers")]
     pub fn len(&self) -> usize {
         self.written.len().min(self.producers_max)
     }
@@ -261,11 +262,6 @@ impl ProducerTable {
     #[doc(hidden)]
     pub fn len_in_memory(&self) -> usize {
         self.written.len()
-    }
-
-    /// Whether no producer is in memory.
-    pub(crate) fn is_empty(&self) -> bool {
-        self.written.is_empty()
     }
 
     /// Tells the sizes of its structures. No truncation may have come after the last call of [`ProducerTable::stable`].

@@ -3,12 +3,12 @@
 use std::fmt;
 use std::io;
 use std::net::ToSocketAddrs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use bytes::Bytes;
 
-use crate::ids::{DirectoryId, Endpoint, Offset, ReplicaId};
-use crate::log::{FileName, FileRange, Layout, RecoveryError, Refused};
+use crate::ids::{DirectoryId, Endpoint};
+use crate::log::{FileName, FileRange, Layout, RecoveryError};
 use crate::node::Node;
 use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, VoterSource};
@@ -29,21 +29,10 @@ use crate::server::net::addresses::host_name;
 pub enum StartError {
     /// A planted bug is configured; those belong to the simulator.
     Planted(Plant),
-    /// The directory belongs to another node.
-    OtherNode { found: ReplicaId, configured: ReplicaId },
-    /// The directory belongs to another cluster.
-    OtherCluster { found: String, configured: String },
-    /// The directory has another id than the one asked for.
-    OtherDirectory { found: DirectoryId, configured: DirectoryId },
+    /// The content of the directory forbids the start.
+    Refused(Box<Refusal>),
     /// Another directory of `log.dirs` has a log.
     OtherLog { found: String, configured: String },
-    /// Several voters were added or removed since this voter last wrote its quorum-state, which is this file. `is_alone`: it is
-    /// the only voter that is left.
-    OtherVoters { found: String, configured: String, file: PathBuf, is_alone: bool },
-    /// A file of the log is missing, and the log goes on at offset `next`.
-    MissingFile { file: FileName, next: Offset },
-    /// The bytes found cannot be trusted.
-    Recovery(RecoveryError),
     /// A file operation failed.
     File(FileError),
     /// The operating system gives no randomness.
@@ -193,46 +182,22 @@ pub(in crate::server) fn random_directory_id() -> Result<DirectoryId, StartError
 
 impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let refusal = match *self {
-            StartError::Planted(plant) => return write!(f, "the injected bug {plant} is only for the simulator"),
-            StartError::OtherLog { ref found, ref configured } => {
+        match self {
+            StartError::Planted(plant) => write!(f, "the injected bug {plant} is only for the simulator"),
+            StartError::Refused(refusal) => refusal.fmt(f),
+            StartError::OtherLog { found, configured } => {
                 let keys = "metadata.log.dir, or the first of log.dirs";
-                return write!(f, "there is a log in {found}, but the configuration has it in {configured} ({keys})");
+                write!(f, "there is a log in {found}, but the configuration has it in {configured} ({keys})")
             }
-            StartError::File(ref error) => return error.fmt(f),
-            StartError::Randomness(ref error) => {
-                return write!(f, "the operating system gives no random bytes: {error}");
-            }
-            StartError::OtherNode { found, configured } => Refusal::OtherNode { found, configured },
-            StartError::OtherCluster { ref found, ref configured } => {
-                Refusal::OtherCluster { found: found.clone(), configured: configured.clone() }
-            }
-            StartError::OtherDirectory { found, configured } => Refusal::OtherDirectory { found, configured },
-            StartError::OtherVoters { ref found, ref configured, ref file, is_alone } => Refusal::OtherVoters {
-                found: found.clone(),
-                configured: configured.clone(),
-                file: file.clone(),
-                is_alone,
-            },
-            StartError::MissingFile { file, next } => Refusal::MissingFile { file, next },
-            StartError::Recovery(ref error) => Refusal::Recovery(Refused::from(error.clone())),
-        };
-        refusal.fmt(f)
+            StartError::File(error) => error.fmt(f),
+            StartError::Randomness(error) => write!(f, "the operating system gives no random bytes: {error}"),
+        }
     }
 }
 
 impl From<Refusal> for StartError {
     fn from(refusal: Refusal) -> StartError {
-        match refusal {
-            Refusal::OtherNode { found, configured } => StartError::OtherNode { found, configured },
-            Refusal::OtherCluster { found, configured } => StartError::OtherCluster { found, configured },
-            Refusal::OtherDirectory { found, configured } => StartError::OtherDirectory { found, configured },
-            Refusal::OtherVoters { found, configured, file, is_alone } => {
-                StartError::OtherVoters { found, configured, file, is_alone }
-            }
-            Refusal::MissingFile { file, next } => StartError::MissingFile { file, next },
-            Refusal::Recovery(refused) => StartError::Recovery(refused.error),
-        }
+        StartError::Refused(Box::new(refusal))
     }
 }
 
@@ -246,6 +211,6 @@ impl From<FileError> for StartError {
 
 impl From<RecoveryError> for StartError {
     fn from(error: RecoveryError) -> StartError {
-        StartError::Recovery(error)
+        Refusal::Recovery(error.into()).into()
     }
 }
