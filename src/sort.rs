@@ -1,10 +1,11 @@
-//! Stable sorting that is compiled once.
+//! Stable sorting that is compiled once, and maps that are built without a sort.
 //!
 //! The standard library's sort is compiled anew for each element type and each closure, and those copies make the build
 //! slow. These methods give the same order through one copy. The checker of histories sorts millions of elements, so it
 //! uses the standard library's.
 
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
 
 use smallvec::SmallVec;
 
@@ -30,6 +31,24 @@ impl<T> Sort<T> for [T] {
             self.swap(one, other);
         }
     }
+}
+
+/// The counterpart of `collect` for a map, which compiles a sort for each place that calls it.
+pub(crate) trait IntoMap<K: Ord, V>: Iterator<Item = (K, V)> + Sized {
+    fn into_map(self) -> BTreeMap<K, V> {
+        map_of(self)
+    }
+}
+
+impl<K: Ord, V, I: Iterator<Item = (K, V)>> IntoMap<K, V> for I {}
+
+/// The counterpart of `BTreeMap::from_iter`. The last value of a key counts.
+pub(crate) fn map_of<K: Ord, V>(entries: impl IntoIterator<Item = (K, V)>) -> BTreeMap<K, V> {
+    let mut map = BTreeMap::new();
+    for (key, value) in entries {
+        map.insert(key, value);
+    }
+    map
 }
 
 /// The swaps that sort a slice of this length. `compare` takes the indexes before any swap.

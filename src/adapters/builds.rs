@@ -11,6 +11,7 @@ use crate::outcome::core_build::CoreBuild;
 use crate::scenario::drawn::Plan;
 use crate::sim::adapter_protocol::core::split_settings;
 use crate::sim::adapter_protocol::declared::Declared;
+use crate::sort::IntoMap;
 use crate::text::plain;
 
 /// Keeps a core's answer to `hello`.
@@ -41,7 +42,7 @@ pub(crate) fn of<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec
         // Protocol 1 has always allowed further fields, so one of another type is no error.
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let libraries = hello["libraries"].as_object().into_iter().flatten();
-        let libraries = libraries.map(|(name, hash)| (name.clone(), text(hash))).collect();
+        let libraries = libraries.map(|(name, hash)| (name.clone(), text(hash))).into_map();
         let [name, version, runtime] = ["name", "version", "runtime"].map(|field| text(&hello[field]));
         Some(CoreBuild { core, libraries, name, runtime, version })
     };

@@ -29,7 +29,7 @@ use crate::report::index::{Index, Run};
 use crate::report::schema::shards::ReleaseRuns;
 use crate::sim::adapter_protocol::core::{split_settings, with_setting};
 use crate::sim::adapter_protocol::turns::in_turn;
-use crate::sort::Sort;
+use crate::sort::{Sort, map_of};
 
 /// Marks the findings that have risen. A user's baseline or list replaces this comparison, and a failed sweep needs none.
 /// A shard returns the runs of the release. The error says why the release could not make its runs.
@@ -40,7 +40,7 @@ pub(crate) fn compare(
     tell: &dyn Fn(&str),
 ) -> Result<Option<ReleaseRuns>, String> {
     let cores = BTreeSet::from_iter(options.scenarios.iter().flat_map(|named| named.scenario.cores()));
-    let releases = BTreeMap::from_iter(cores.into_iter().filter_map(|core| Some((core, release_of(core)?))));
+    let releases = map_of(cores.into_iter().filter_map(|core| Some((core, release_of(core)?))));
     let has_failed = sweep.failed > 0 || sweep.panicked.is_some();
     let has_baseline = options.baseline.as_ref().is_some_and(Baseline::replaces_release);
     if releases.is_empty() || has_baseline || options.known.asked.is_some() || has_failed {
@@ -141,7 +141,7 @@ fn risen(
     };
     let names = BTreeSet::from_iter(runs.iter().flat_map(|run| &run.known).map(|found| found.name.as_str()));
     let at_first = |name| (name, Frequency { runs: runs.len() as u64, changed: meeting(runs, name), released: 0 });
-    let (mut suspects, mut done) = (BTreeMap::from_iter(names.into_iter().map(at_first)), 0);
+    let (mut suspects, mut done) = (map_of(names.into_iter().map(at_first)), 0);
     loop {
         suspects.retain(|name, whole| {
             let so_far = Frequency { runs: done as u64, changed: meeting(&runs[..done], name), ..*whole };

@@ -21,6 +21,7 @@ use crate::report::index::kept::KeptKey;
 use crate::report::schema::flag_values;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::warnings::WarningsKey;
+use crate::sort::IntoMap;
 
 /// Many runs of scenarios on several threads, as `kraftbed sweep` makes them. Each method is named after its flag there.
 ///
@@ -262,7 +263,7 @@ fn check(settings: &SweepSettings) -> Result<(), String> {
 fn judge(swept: &SweptRuns, settings: &SweepSettings, missed: WarningsKey) -> JudgedSweep {
     let mut index = index::of(swept, &[], settings, &|_, _| String::new());
     let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
-    index.kept = KeptKey { kept: settings.scenarios.iter().filter_map(measurement).collect() };
+    index.kept = KeptKey { kept: settings.scenarios.iter().filter_map(measurement).into_map() };
     (index.warnings, index.flags.options) = (missed, Some(settings.flags.clone()));
     let mut judged = JudgedSweep::new(index, None);
     if swept.panicked.is_some() {

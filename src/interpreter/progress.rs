@@ -9,6 +9,7 @@ use crate::interpreter::cluster::ClusterState;
 use crate::interpreter::conditions::Conditions;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Trigger;
+use crate::sort::IntoMap;
 use crate::time::Instant;
 
 #[derive(Debug)]
@@ -49,7 +50,7 @@ impl Progress {
             next: 0,
             steps: plan.steps.len(),
             armed: Armed::default(),
-            names: plan.roles_with_ids().map(|(role, ids)| (role.name.clone(), ids.map(HostId).collect())).collect(),
+            names: plan.roles_with_ids().map(|(role, ids)| (role.name.clone(), ids.map(HostId).collect())).into_map(),
             partitions: partitions.collect(),
             high_watermarks: vec![Offset::ZERO; nodes],
             log_ends: vec![Offset::ZERO; nodes],

@@ -17,7 +17,7 @@ use crate::report::junit::Problem;
 use crate::report::schema;
 use crate::report::schema::baseline::BaselineReport;
 use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
-use crate::sort::Sort;
+use crate::sort::{IntoMap, Sort};
 
 /// `tests.json`, and `junit --output-format json`.
 #[derive(Serialize)]
@@ -45,9 +45,9 @@ struct TestsFile<'a> {
 pub(crate) fn json(judged: &Judged) -> String {
     let Judged { results, index, comparison, old, changes, exit } = judged;
     let categories = changes.values().filter_map(|change| change.category);
-    let categories = categories.map(|category| (category, judged.tests_with(category).collect())).collect();
+    let categories = categories.map(|category| (category, judged.tests_with(category).collect())).into_map();
     let dying_threads = results.tests.iter().map(|(name, test)| (name, test.dying_threads()));
-    let dying_threads = dying_threads.filter(|(_, threads)| !threads.is_empty()).collect();
+    let dying_threads = dying_threads.filter(|(_, threads)| !threads.is_empty()).into_map();
     let (baseline, digest) = (comparison.as_ref().map(|it| &it.report), index.digest());
     let digest = format!("{digest:#018x}");
     schema::pretty(&TestsFile {

@@ -30,7 +30,7 @@ use crate::report::story::threads;
 use crate::report::story::waits::Waiter;
 use crate::report::tracks::{self, Field, STATES, Track};
 use crate::report::{Operation, Report, schema};
-use crate::sort::Sort;
+use crate::sort::{IntoMap, Sort};
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind};
 use crate::trace::core_log::LogLine;
@@ -272,7 +272,7 @@ impl Table {
         let places: BTreeMap<Place, usize> = (events.iter().map(|event| event.place))
             .chain(events.iter().filter_map(|event| peer(&event.kind)))
             .map(|place| (place, self.place(&words::place(place))))
-            .collect();
+            .into_map();
         let row_of = |id| events.binary_search_by_key(&id, |event| event.id).ok();
         for (row, event) in events.iter().enumerate() {
             let text = match &event.kind {
@@ -376,7 +376,7 @@ impl Table {
             subkinds: Subkind::NAMES,
             roles: STATES,
             operations,
-            tracks: tracks.map(|(node, of)| (self.place(&words::place(Place::Node(node))), NodeTracks(of))).collect(),
+            tracks: tracks.map(|(node, of)| (self.place(&words::place(Place::Node(node))), NodeTracks(of))).into_map(),
             texts: self.texts.in_order(),
             labels: &self.labels,
             short_labels: &self.short_labels,
@@ -431,7 +431,7 @@ impl Table {
                     BrokerEventKind::Message { words, .. } => Some((row, words.as_str())),
                     _ => None,
                 })
-                .collect(),
+                .into_map(),
         })
     }
 
@@ -485,7 +485,7 @@ impl Table {
             at: finding.at.map(|at| at.0),
             causes: &finding.causes,
             conflict: &finding.conflict,
-            hits: finding.causes.iter().enumerate().filter_map(hit).collect(),
+            hits: finding.causes.iter().enumerate().filter_map(hit).into_map(),
             notes: &finding.notes,
             orders: &finding.orders,
             prefix: prefix.map(|prefix| PrefixData { order: &prefix.order, sentence: &prefix.sentence }),

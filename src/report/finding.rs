@@ -18,6 +18,7 @@ use crate::report::stored;
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::scenario::fault::Fault;
+use crate::sort::IntoMap;
 use crate::text::plain::counted;
 use crate::trace::{Event, EventKind, Place, timeline, words};
 
@@ -252,7 +253,7 @@ fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(u
     };
     let operations = operations.into_iter().filter_map(|index| usize::try_from(index).ok());
     let mut appends: BTreeMap<usize, String> =
-        operations.filter(|&index| index < history.len()).map(|index| (index, String::new())).collect();
+        operations.filter(|&index| index < history.len()).map(|index| (index, String::new())).into_map();
     for (index, operation) in history.iter().enumerate() {
         let Invocation::Append { values } = &operation.ask else { continue };
         let found = values.iter().map(|value| value::name(*value)).find(|name| spoken.contains(&name.as_str()));

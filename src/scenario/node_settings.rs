@@ -11,6 +11,7 @@ use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::reader::{Node, Reader};
 use crate::scenario::settings::{FETCH_MAX_WAIT, SETTINGS, Setting, Settings, Unit};
+use crate::sort::IntoMap;
 
 /// By the id of a node: its own timeouts in nanoseconds, by their names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,9 +85,9 @@ impl Plan {
         if self.node_settings.0.is_empty() {
             return;
         }
-        let all_timeouts = |settings: Settings| timeouts().map(|it| (it.name, (it.read)(&settings).0)).collect();
+        let all_timeouts = |settings: Settings| timeouts().map(|it| (it.name, (it.read)(&settings).0)).into_map();
         let nodes = (0..self.node_count()).map(|node| (node, all_timeouts(self.settings_of(node))));
-        self.node_settings = NodeSettings(nodes.collect());
+        self.node_settings = NodeSettings(nodes.into_map());
         self.settings = self.with_extreme_timeouts(Ord::max);
     }
 

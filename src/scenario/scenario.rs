@@ -29,6 +29,7 @@ use crate::scenario::sweep_keys::{SweepKeys, Turns};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
 use crate::scenario::{Fault, core_settings, keys, repeats, roles, voter_rules};
+use crate::sort::IntoMap;
 
 pub use crate::scenario::workload::CLIENTS_MAX;
 
@@ -474,7 +475,7 @@ fn read_about(reader: &Reader<'_>, object: &Object<'_>) -> Result<String, Scenar
 fn read_cores(reader: &Reader<'_>, node: &Node<'_>, nodes: u32) -> Result<BTreeMap<u32, String>, ScenarioError> {
     if !matches!(node.value.shape, Shape::Object(_)) {
         let core = read_core(reader, node)?;
-        return Ok((0..nodes).map(|node| (node, core.clone())).collect());
+        return Ok((0..nodes).map(|node| (node, core.clone())).into_map());
     }
     let mut cores = BTreeMap::new();
     for (name, value) in reader.open_object(node)?.entries() {

@@ -10,6 +10,7 @@ use crate::scenario::error::ScenarioError;
 use crate::scenario::fault::{Family, Needs, STRENGTHS};
 use crate::scenario::reader::{Node, Reader};
 use crate::scenario::{Fault, keys};
+use crate::sort::IntoMap;
 
 /// The traits of a cluster that decide which faults are possible.
 #[derive(Clone, Copy, Debug)]
@@ -79,7 +80,7 @@ fn draw(draws: Draws, possible: &[Fault], (numerator, denominator): (u64, u64)) 
     let strength = |kind| draws.between(&path(kind, "strength"), 1, STRENGTHS.len() as u64) as u8;
     let is_on = |kind| draws.between(&path(kind, "on"), 0, denominator - 1) < numerator;
     let on: BTreeMap<Fault, u8> =
-        possible.iter().filter(|&&kind| is_on(kind)).map(|&kind| (kind, strength(kind))).collect();
+        possible.iter().filter(|&&kind| is_on(kind)).map(|&kind| (kind, strength(kind))).into_map();
     if !on.is_empty() || possible.is_empty() {
         return on;
     }

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use crate::node::settings::properties::Properties;
 use crate::server::providers::Providers;
+use crate::sort::IntoMap;
 
 /// An unusable property, in the words of Kafka's exception.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +42,7 @@ impl Default for Patience {
 impl Patience {
     /// Reads the properties of an admin client, such as `--command-config` names.
     pub fn read(properties: &Properties) -> Result<Patience, ConfigException> {
-        let values = properties.iter().map(|property| (property.key.clone(), property.value.clone())).collect();
+        let values = properties.iter().map(|property| (property.key.clone(), property.value.clone())).into_map();
         read_resolved(&values, &[SECURITY_PROTOCOL, REQUEST_TIMEOUT, API_TIMEOUT], |values| Patience::of(&values))
     }
 

@@ -22,7 +22,7 @@ use crate::node::settings::is_provider_key;
 use crate::node::settings::properties::Properties;
 use crate::os::limited_read;
 use crate::server::config_file::FILE_MEBIBYTES_MAX;
-use crate::sort::Sort;
+use crate::sort::{Sort, map_of};
 
 /// The providers of one configuration, and the values that they have supplied. These may be secrets, so there is no
 /// `Debug`.
@@ -54,7 +54,7 @@ impl Providers {
     /// The providers that these keys and values define.
     pub(crate) fn new<'a>(properties: impl Iterator<Item = (&'a String, &'a String)>) -> Providers {
         let definitions = properties.filter(|(key, _)| is_provider_key(key));
-        let definitions = BTreeMap::from_iter(definitions.map(|(key, value)| (key.clone(), value.trim().to_owned())));
+        let definitions = map_of(definitions.map(|(key, value)| (key.clone(), value.trim().to_owned())));
         let list = definitions.get("config.providers").map_or("", String::as_str);
         let names = list.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
         Providers { definitions, names, supplied: Vec::new() }

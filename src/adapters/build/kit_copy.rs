@@ -12,6 +12,7 @@ use std::path::{Component, Path};
 use crate::adapters::build::cache::sha256;
 use crate::adapters::build::source_files;
 use crate::adapters::shipped::Adapter;
+use crate::sort::IntoMap;
 
 /// The part of a project that its author need not change. All paths begin at the project's folder.
 pub(crate) struct KitCopy {
@@ -47,7 +48,7 @@ impl KitCopy {
         };
         let files =
             source_files::files(example, adapter).into_iter().filter(|(file, _)| Path::new(file).starts_with(path));
-        Some(KitCopy { path, list, files: files.collect() })
+        Some(KitCopy { path, list, files: files.into_map() })
     }
 
     /// The kits that a project has.

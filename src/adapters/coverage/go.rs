@@ -9,6 +9,7 @@ use crate::adapters::build::tool;
 use crate::adapters::coverage::PAGE;
 use crate::adapters::coverage::selection::Selection;
 use crate::outcome::coverage::{Coverage, File, Function};
+use crate::sort::{IntoMap, map_of};
 
 /// A source file in the counters.
 struct Counted<'a> {
@@ -103,12 +104,12 @@ fn sources<'a>(project: &Path, files: &[&'a str]) -> BTreeMap<&'a str, PathBuf> 
     go.args(["list", "-e", "-find", "-f", "{{.ImportPath}} {{.Dir}}"]).current_dir(project);
     go.args(BTreeSet::from_iter(files.iter().filter_map(|file| Some(file.rsplit_once('/')?.0))));
     let listed = tool::output(&mut go, "Go", String::new).unwrap_or_default();
-    let folders = BTreeMap::from_iter(listed.lines().filter_map(|line| line.split_once(' ')));
+    let folders = map_of(listed.lines().filter_map(|line| line.split_once(' ')));
     let place = |file: &&'a str| {
         let (package, name) = file.rsplit_once('/')?;
         Some((*file, Path::new(folders.get(package)?).join(name)))
     };
-    files.iter().filter_map(place).filter(|(_, place)| place.is_absolute() && place.is_file()).collect()
+    files.iter().filter_map(place).filter(|(_, place)| place.is_absolute() && place.is_file()).into_map()
 }
 
 /// `go help generate` describes this mark.

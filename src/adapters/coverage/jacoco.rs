@@ -11,6 +11,7 @@ use crate::adapters::build::tool;
 use crate::adapters::coverage::PAGE;
 use crate::adapters::coverage::changes::{self, Reach};
 use crate::outcome::coverage::{Coverage, File, Function};
+use crate::sort::IntoMap;
 
 /// Also keeps the counters, which JaCoCo can merge with those of other sweeps and of Kafka's own tests.
 pub(in crate::adapters) fn report(
@@ -39,7 +40,7 @@ pub(in crate::adapters) fn report(
             let (file, (reached, total)) = (path(attribute(source, "name")), lines(source));
             if let Some(patched) = built.patched.get(&file) {
                 let counted = children(source, "line").map(|line| (number(line, "nr") as usize, reach(line)));
-                coverage.patch.push(changes::of(patched, &counted.collect()));
+                coverage.patch.push(changes::of(patched, &counted.into_map()));
             }
             coverage.files.push(File { file, reached, total });
         }

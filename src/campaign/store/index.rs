@@ -15,6 +15,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, join, json};
 use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::shards::Stop;
+use crate::sort::IntoMap;
 use crate::trace::states::NodeStates;
 
 /// The file for machines.
@@ -67,7 +68,7 @@ pub(crate) fn of(
         // Unexpected failures are the first ones, and replace expected ones with the same signature.
         failures: result.failures.iter().enumerate().rev().map(told).collect(),
         totals: Totals { messages: result.messages, operations: result.operations, virtual_time: result.virtual_time },
-        faults: result.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
+        faults: result.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).into_map(),
         pairs: result.pairs.clone(),
         exercised: result.exercised.clone(),
         expected: coverage::expected_in_parallel(&played, options.seed_base, options.jobs),

@@ -46,6 +46,7 @@ use crate::scenario::core_settings::{CoreSetting, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::sim::adapter_protocol::features::Feature;
+use crate::sort::IntoMap;
 use crate::text::plain;
 use crate::time::Instant;
 use crate::trace;
@@ -240,7 +241,7 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
         digest: Some(Hexadecimal(outcome.digest)),
         events: outcome.events,
         facts: schema::facts_of(outcome.details()),
-        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
+        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).into_map(),
         kind: schema::kind_of(outcome.details()),
         known: None,
         kraftbed: build::VERSION.to_owned(),

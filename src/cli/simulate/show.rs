@@ -25,6 +25,7 @@ use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::Finished;
 use crate::sim::adapter_protocol::core::shown;
 use crate::sim::monitor::coverage::{RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, VoterMark};
+use crate::sort::IntoMap;
 use crate::text::plain;
 use crate::trace::core_log;
 use crate::trace::event::SnapshotEvent;
@@ -232,7 +233,7 @@ pub fn run_figures(outcome: &Outcome, expect: &Expect, replay: &str) -> RunFigur
         digest: Hexadecimal(outcome.digest),
         events: outcome.events,
         facts: schema::facts_of(outcome.details()),
-        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
+        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).into_map(),
         kind: schema::kind_of(outcome.details()),
         known: None,
         leader_changes: outcome.leader_changes,

@@ -42,6 +42,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::kept::KeptKey;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::shards::ShardKeys;
+use crate::sort::IntoMap;
 use crate::text::plain;
 use crate::text::plain::counted;
 use crate::trace::states::NodeStates;
@@ -361,7 +362,8 @@ fn index_of(
         cured.map_or_else(|| replay_of(named, seed, options), |flags| show::replay_with(named, seed, flags))
     });
     // As in the index, unexpected failures replace expected ones with the same signature.
-    let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
+    let folders =
+        kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).into_map();
     index::name_folders(&mut index, &folders, folder);
     // Also after the time limit, a signal leaves runs without a verdict.
     index.shards[0].is_interrupted |= log.unfinished_words().is_some();
@@ -398,7 +400,7 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
     adapter::expect_runs(chosen_seeds.unwrap_or(usual) / arguments.partition.share.1 / jobs.max(1) as u64);
     scenarios = with_defaults(arguments, &library, scenarios)?;
     let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
-    let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
+    let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).into_map() };
     if !empty_folders.is_empty() && !scenarios.is_empty() {
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }

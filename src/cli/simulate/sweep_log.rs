@@ -23,6 +23,7 @@ use crate::report::index::Index;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
+use crate::sort::IntoMap;
 use crate::text::plain::{self, counted};
 use crate::trace::states::NodeStates;
 
@@ -204,7 +205,7 @@ fn flags_of(options: &SweepSettings) -> FlagsOfSweep {
         called_as: Some(show::program()),
         options: Some(options.flags.clone()),
         options_with_workarounds: BTreeMap::new(),
-        waived_by_scenarios: waivers.filter(|(_, waived)| !waived.is_empty()).collect(),
+        waived_by_scenarios: waivers.filter(|(_, waived)| !waived.is_empty()).into_map(),
     }
 }
 

@@ -7,6 +7,7 @@ use crate::check::Violation;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
 use crate::report::schema::warnings::{Warning, WarningsKey};
+use crate::sort::IntoMap;
 use crate::text::plain::{self, counted};
 
 /// The warnings of one run. The replay of each is strict, and waives the earlier ones, so that it ends at this one.
@@ -19,7 +20,7 @@ pub(super) fn of_run(named: &Named, seed: u64, found: &[Violation], replay: impl
         strict.scenario.waive(found.kind());
         (found.kind().to_owned(), warning)
     };
-    WarningsKey { warnings: found.iter().map(warning).collect(), ..WarningsKey::default() }
+    WarningsKey { warnings: found.iter().map(warning).into_map(), ..WarningsKey::default() }
 }
 
 /// Prints the steps that need a change, and each kind of warning with its replay line. `runs_of` has the number of runs of each

@@ -10,6 +10,7 @@ use crate::report::availability::distribution::{Distribution, Distributions, Fig
 use crate::report::availability::figure::Figure;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
+use crate::sort::IntoMap;
 use crate::text::plain;
 
 /// The keys `availability` and `measurement` of a sweep.
@@ -53,12 +54,12 @@ impl<'a> Table<'a> {
                 let replay = worst.map(|run| index.flags.replay_without_doubt(index, run));
                 Percentiles { runs: distribution.runs(), median, p90, p99, replay, distribution }
             };
-            (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
+            (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).into_map())
         };
         let Distributions { availability, measurement } = &index.availability;
         Table {
             availability: availability.as_ref().map(|all| all.iter().map(rows).collect()),
-            measurement: measurement.iter().map(|(scenario, conditions)| (scenario.as_str(), conditions)).collect(),
+            measurement: measurement.iter().map(|(scenario, conditions)| (scenario.as_str(), conditions)).into_map(),
         }
     }
 

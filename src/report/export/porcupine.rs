@@ -24,6 +24,7 @@ use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::export::processes::{OperationEvent, Processes, has_model};
 use crate::report::schema::compact;
+use crate::sort::IntoMap;
 use crate::time::Instant;
 use crate::trace::{Event, EventKind, Place, words};
 
@@ -147,7 +148,7 @@ fn asked(ask: &Invocation) -> Asked {
         Invocation::Read { from } => Asked::Read { from: *from },
         Invocation::Key(KeyOperation { key, command }) => {
             let arguments = command.arguments().map(|(name, value)| (name, value.map(value::word).into()));
-            Asked::OnKey(arguments.chain([("f", command.name().into()), ("key", (*key).into())]).collect())
+            Asked::OnKey(arguments.chain([("f", command.name().into()), ("key", (*key).into())]).into_map())
         }
     }
 }

@@ -33,6 +33,7 @@ use crate::report::schema::baseline::{
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::sweep::KnownFinding;
 use crate::report::stored;
+use crate::sort::IntoMap;
 use crate::text::plain::counted;
 
 /// The failures of an earlier sweep.
@@ -150,7 +151,7 @@ impl Baseline {
         let now = Tally::of(index, |failure| self.likeness(failure));
         let pairings = self.tally.pairings(&now);
         let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now, &pairings)));
-        let present: BTreeMap<&String, ComparedFailure> = present.collect();
+        let present: BTreeMap<&String, ComparedFailure> = present.into_map();
         let is_old = |failure| present[&self.likeness(failure)].status == Status::Old;
         let old = index.runs.iter().filter(|run| unexpected_failure(index, run).is_some_and(is_old));
         let old_runs: BTreeSet<(usize, u64)> = old.map(|run| (run.scenario, run.seed)).collect();

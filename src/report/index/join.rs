@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::report::index::{Index, Run, RunFailure, Shard};
+use crate::sort::IntoMap;
 
 /// Why two indexes cannot be joined. Each variant has the paths that both were read from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,9 +60,9 @@ pub fn join(parts: Vec<(String, Index)>) -> Result<Index, Unjoinable> {
     whole.is_joined = true;
     // The shard that ran each seed of each scenario, and the shard with each share.
     let mut ran: BTreeMap<(usize, u64), String> =
-        whole.runs.iter().map(|run| ((run.scenario, run.seed), first.clone())).collect();
+        whole.runs.iter().map(|run| ((run.scenario, run.seed), first.clone())).into_map();
     let mut brought: BTreeMap<(u64, u64), String> =
-        whole.shards.iter().map(|shard| (shard.partition, first.clone())).collect();
+        whole.shards.iter().map(|shard| (shard.partition, first.clone())).into_map();
     for (from, mut part) in parts {
         let mut facts = shared_facts(&whole).into_iter().zip(shared_facts(&part));
         if let Some(((what, one), (_, other))) = facts.find(|(one, other)| one != other) {

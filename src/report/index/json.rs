@@ -27,6 +27,7 @@ use crate::report::schema::sweep::{
 };
 use crate::report::schema::{Hexadecimal, details_of, facts_of, kind_of};
 use crate::report::stored;
+use crate::sort::IntoMap;
 
 /// The version of the schema.
 pub const VERSION: u64 = 1;
@@ -139,7 +140,7 @@ fn failure(index: &Index, way: FailureGroup<'_>) -> FailureLine {
         message: way.trouble.message.clone(),
         property: way.trouble.property.clone(),
         replay: way.trouble.replay.clone(),
-        runs_of: way.runs_of.into_iter().map(|(name, runs)| (name.to_owned(), runs)).collect(),
+        runs_of: way.runs_of.into_iter().map(|(name, runs)| (name.to_owned(), runs)).into_map(),
         scenario: index.scenarios[way.smallest.scenario].path.clone(),
         seed: way.smallest.seed,
         signature,
@@ -220,7 +221,7 @@ fn index_of(told: &SweepIndex) -> Result<Index, Misfit> {
             virtual_time: Duration::from_nanos(told.virtual_ns),
         },
         faults: told.faults.clone(),
-        pairs: told.fault_pairs.iter().cloned().map(|(one, other, runs)| ((one, other), runs)).collect(),
+        pairs: told.fault_pairs.iter().cloned().map(|(one, other, runs)| ((one, other), runs)).into_map(),
         exercised: told.exercised.clone(),
         expected: told.expected.iter().cloned().collect(),
         nondeterminism: told.nondeterminism.iter().map(read_nondeterminism).collect(),

@@ -11,6 +11,7 @@ use crate::report::story::brokers::Focus;
 use crate::report::story::excerpt::{self, Entry, Ranked, Room, Window};
 use crate::report::story::mentions::{has_word, is_distinct};
 use crate::report::story::past::Past;
+use crate::sort::map_of;
 use crate::trace::Place;
 use crate::trace::brokers::About;
 use crate::trace::core_log::LogLine;
@@ -44,7 +45,7 @@ pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLin
         let count = if alike > 1 { format!(" (×{alike})") } else { String::new() };
         (*index, cut(text, excerpt::COLUMNS - count.len()) + &count)
     };
-    let mut lines = BTreeMap::from_iter(excerpt::fitting(ranked, &entries, room).into_iter().map(in_words));
+    let mut lines = map_of(excerpt::fitting(ranked, &entries, room).into_iter().map(in_words));
     if let Some((indexes, text)) = lasting_error(log, focus, &context) {
         lines.retain(|index, _| !indexes.contains(index));
         lines.extend(indexes.last().map(|last| (*last, format!("{text} (logged {} times)", indexes.len()))));

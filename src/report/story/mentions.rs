@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use crate::report::appearance::Subkind;
 use crate::report::story::excerpt::is_in_name;
+use crate::sort::map_of;
 use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEventKind as Of, PlacedBrokerEvent};
@@ -61,7 +62,7 @@ impl Mentions {
         let lines = self.lines.iter().map(|&index| (index, &log[index]));
         let lines =
             lines.map(|(index, it)| ((it.after, Some(index)), line(it.at, it.place, format!("log: {}", it.text))));
-        BTreeMap::from_iter(events.chain(lines)).into_values().collect()
+        map_of(events.chain(lines)).into_values().collect()
     }
 }
 

@@ -18,6 +18,7 @@ use crate::sim::adapter_protocol::file_limits::Usage;
 use crate::sim::adapter_protocol::labels::Labels;
 use crate::sim::adapter_protocol::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::adapter_protocol::{Rule, upgrade};
+use crate::sort::IntoMap;
 use crate::trace::states::Wait;
 
 /// The foreign cores of a run, and which node has which.
@@ -420,7 +421,7 @@ pub fn settings_for<'c>(
         settings.fetch_max_wait,
     ];
     let times = TIMES.into_iter().zip(times.map(|time| Setting::Time(time.as_millis() as u64)));
-    let mut all: BTreeMap<&str, Setting> = of_core.chain(times).collect();
+    let mut all: BTreeMap<&str, Setting> = of_core.chain(times).into_map();
     all.retain(|_, value| !matches!(value, Setting::Switch(false)));
     all
 }

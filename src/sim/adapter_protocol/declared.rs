@@ -19,6 +19,7 @@ use crate::sim::adapter_protocol::features::Feature;
 use crate::sim::adapter_protocol::rare_pauses;
 use crate::sim::adapter_protocol::spelling::misspelt;
 use crate::sim::adapter_protocol::workload::{DeclaredWorkload, DrawnWorkload, WEIGHT_SPREAD};
+use crate::sort::map_of;
 use crate::text::plain;
 
 /// The features of a core, with their declarations.
@@ -240,7 +241,7 @@ impl Declared {
                 Draw::RarePauses => CoreSetting::Number(rare_pauses::draw(prng, plan)),
             }
         };
-        let mut values = BTreeMap::from_iter(self.settings.iter().map(|(name, draw)| (name, value(name, *draw))));
+        let mut values = map_of(self.settings.iter().map(|(name, draw)| (name, value(name, *draw))));
         if is_deployed {
             values.extend(self.deployed.settings.iter().map(|(name, value)| (name, *value)));
         }

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use crate::adapters::build::tool;
 use crate::adapters::name;
 use crate::os::walk::{self, Links, WalkError};
-use crate::sort::Sort;
+use crate::sort::{IntoMap, Sort};
 use crate::text::plain;
 
 /// One entry of the class path.
@@ -99,7 +99,7 @@ fn of_checkout(checkout: &Path) -> Result<Vec<Library>, String> {
     // Gradle copies Kafka's own jars there too, and never removes an earlier version of a library.
     let mut others: Vec<PathBuf> = jars_in(folder).into_iter().filter(|jar| !is_kafkas(jar)).collect();
     others.sort_stable_by_key(|jar| (modified(jar), numbers(file_name(jar))));
-    let newest: BTreeMap<&str, &PathBuf> = others.iter().map(|jar| (artifact(file_name(jar)), jar)).collect();
+    let newest: BTreeMap<&str, &PathBuf> = others.iter().map(|jar| (artifact(file_name(jar)), jar)).into_map();
     Ok(libraries.into_iter().chain(newest.into_values().cloned().map(Library::jar)).collect())
 }
 

@@ -7,7 +7,7 @@ use crate::adapters::build::kafka::adapter::is_before;
 use crate::adapters::build::kafka::layout::{self, artifact, file_name, paths_in};
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::name::{self, Origin};
-use crate::sort::Sort;
+use crate::sort::{Sort, map_of};
 use crate::text::plain;
 
 /// Kafka, its tests, and the libraries of both.
@@ -53,7 +53,7 @@ fn of_checkout(typed: &str) -> Result<Vec<PathBuf>, String> {
     let folders = builds.iter().flat_map(|build| paths_in(build)).filter(|it| file_name(it).starts_with("dependant-"));
     let mut others = Vec::from_iter(folders.flat_map(|folder| paths_in(&folder)).filter(|jar| !layout::is_kafkas(jar)));
     others.sort_stable_by_key(|jar| layout::modified(jar));
-    let newest = BTreeMap::from_iter(others.iter().map(|jar| (artifact(file_name(jar)), jar.clone())));
+    let newest = map_of(others.iter().map(|jar| (artifact(file_name(jar)), jar.clone())));
     Ok(products.chain(tests).chain(newest.into_values()).collect())
 }
 

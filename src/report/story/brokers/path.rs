@@ -7,6 +7,7 @@ use std::time::Duration;
 use crate::report::story::brokers::focus::{Focus, Row, producer};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, mentions};
+use crate::sort::map_of;
 use crate::text::plain::rounded;
 use crate::trace::brokers::{About, BrokerEventKind as Of, MessageKind};
 use crate::trace::{EventKind, Place, words};
@@ -35,7 +36,7 @@ pub(super) fn of(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, named: &[Momen
     let is_followed = |it: &Row<'_>, row| focus.has_data(it.what) || transactions.iter().any(|own| own.has(it, row));
     let is_arrival = |row: &usize| matches!(past.trace[*row].kind, EventKind::Received { .. });
     let arrivals = (0..past.last()).filter(is_arrival).filter_map(|row| Some((past.cause(row)?, row)));
-    let arrivals = BTreeMap::from_iter(arrivals);
+    let arrivals = map_of(arrivals);
     let fetches = Vec::from_iter(named.iter().filter_map(|poll| last_fetch(past, all, focus, poll.row)));
     let mut path = appends(past, all, focus, |it| is_followed(it, it.row));
     for it in all {

@@ -8,7 +8,7 @@ use crate::report::story::brokers::path::Path;
 use crate::report::story::brokers::{background, history, path};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, chapters, faults, servers, topics};
-use crate::sort::Sort;
+use crate::sort::{Sort, map_of};
 use crate::trace::brokers::BrokerEventKind as Of;
 use crate::trace::words;
 
@@ -48,7 +48,7 @@ pub(crate) struct Defect<'p> {
 
 /// The defects in the story, or else those nearest to it. Many causes occur without any harm.
 pub(crate) fn defects<'p>(past: &Past<'p>, told: &[Moment]) -> Vec<Defect<'p>> {
-    let causes = BTreeMap::from_iter(focus::rows(past).into_iter().filter_map(|it| match &it.what.kind {
+    let causes = map_of(focus::rows(past).into_iter().filter_map(|it| match &it.what.kind {
         Of::Defect { name } => Some((it.row, name.as_str())),
         _ => None,
     }));

@@ -37,6 +37,7 @@ use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
 use crate::sim::net::Acceptor;
+use crate::sort::IntoMap;
 use crate::trace::event;
 
 /// The next thing to do after an output.
@@ -106,7 +107,7 @@ impl Cluster<'_> {
             voters: &voters,
             observers: &observers,
             settings,
-            files: contents.collect(),
+            files: contents.into_map(),
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.identity.directory.0),
         };

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::scenario::Fault;
+use crate::sort::IntoMap;
 use crate::trace::event::Act;
 
 /// How many faults of each kind happened in one run.
@@ -52,6 +53,6 @@ impl FaultCounts {
 
     /// All kinds that took effect, with their numbers.
     pub fn to_map(&self) -> BTreeMap<Fault, u64> {
-        Fault::ALL.iter().copied().zip(self.counts).filter(|&(_, count)| count > 0).collect()
+        Fault::ALL.iter().copied().zip(self.counts).filter(|&(_, count)| count > 0).into_map()
     }
 }

@@ -21,6 +21,7 @@ use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::clients::{SERIAL, outcome};
 use crate::sim::drivers::workload::servers::set_up::SetUp;
+use crate::sort::IntoMap;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
@@ -118,7 +119,7 @@ impl Audit {
             Stage::Watches => (Stage::Cas, 0..0),
             Stage::Cas => return false,
         };
-        (self.stage, self.keys) = (stage, keys.map(|key| (key, BTreeMap::new())).collect());
+        (self.stage, self.keys) = (stage, keys.map(|key| (key, BTreeMap::new())).into_map());
         true
     }
 
