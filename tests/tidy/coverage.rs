@@ -44,7 +44,7 @@ pub fn notes_are_shown(notes: &Source, scripts: &[(String, String)]) -> Vec<Brea
             .any(|(known, words)| *known == name && follows(&["/damage/", "/snapshots/", "/voters/"], " ", words))
     };
     let plain = variants(notes, "pub enum Note {").into_iter().filter(|(_, name)| !follows(&[""], "note: ", name));
-    let heads = ["pub(crate) enum SnapshotNote {", "pub(crate) enum VoterNote {"];
+    let heads = ["pub enum SnapshotNote {", "pub enum VoterNote {"];
     let worded = heads.into_iter().flat_map(|head| variants(notes, head)).filter(|(_, name)| !has_words(name));
     plain.chain(worded).map(|(line, name)| notes.breach(line, LAW, format!("no script shows {name}"))).collect()
 }
@@ -60,10 +60,7 @@ pub fn plants_are_planted(plants: &Source, scenarios: &[(String, String)]) -> Ve
                 && text.contains("\"expect\": ")
         })
     };
-    let unplanted = variants(plants, "also_plants {")
-        .into_iter()
-        .chain(variants(plants, "only_plants {"))
-        .filter(|(_, name)| !is_planted(name));
+    let unplanted = variants(plants, "plants! {").into_iter().filter(|(_, name)| !is_planted(name));
     unplanted.map(|(line, name)| plants.breach(line, LAW, format!("{name} is planted nowhere"))).collect()
 }
 
@@ -134,8 +131,8 @@ mod tests {
     }
 
     const NOTES: &str = "/// Doc.\npub enum Note {\n    /// Doc.\n    VoteRefused {\n        by: u8,\n    },\n    \
-        Voted,\n}\npub(crate) enum SnapshotNote {\n    Saved,\n    Cleaned,\n}\n\
-        pub(crate) enum VoterNote {\n    Unworded,\n}\n";
+        Voted,\n}\npub enum SnapshotNote {\n    Saved,\n    Cleaned,\n}\n\
+        pub enum VoterNote {\n    Unworded,\n}\n";
 
     #[test]
     fn hidden_notes_are_seen() {
@@ -153,7 +150,7 @@ mod tests {
 
     #[test]
     fn plants_without_a_scenario_are_seen() {
-        let plants = Source::new("src/plant.rs", "also_plants {\n    Canary,\n}\nonly_plants {\n    EatsVotes,\n}\n");
+        let plants = Source::new("src/plant.rs", "plants! {\n    Canary,\n    EatsVotes,\n}\n");
         let planted = "{ \"about\": \"x\", \"plant\": \"canary\", \"expect\": {} }";
         let breaches = plants_are_planted(&plants, &texts(&[("scenarios/planted/canary.json", planted)]));
         assert_eq!(breaches.len(), 1);

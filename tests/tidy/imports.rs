@@ -31,7 +31,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("examiner", "time prng plant record log protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history client::quorum_info"),
-    ("scenario", "time prng plant history::availability check raft::config client::work client::workload"),
+    ("scenario", "time prng plant history::availability check log::producers client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault scenario::text"),
     ("outcome", "time plant history check scenario trace"),
     ("interpreter", "time prng record history client check scenario trace outcome"),
