@@ -11,6 +11,7 @@ use crate::sim::Finished;
 use crate::sim::runner::Played;
 use crate::trace::states::NodeStates;
 
+/// The runs of a sweep that real nodes play.
 pub struct RealRuns {
     play: Box<Play>,
     /// By the scenario's path and the seed. A real run cannot be made again to explain its failure.

@@ -34,6 +34,7 @@ pub struct Beginning {
     pub writer: Option<Writer>,
 }
 
+/// The kind of program that has written the records of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Writer {

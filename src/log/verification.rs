@@ -48,6 +48,7 @@ pub struct Verified {
     pub state: SegmentState,
 }
 
+/// The state in which a check has found a segment.
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum SegmentState {

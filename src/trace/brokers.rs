@@ -17,6 +17,7 @@ pub struct PlacedBrokerEvent {
     pub what: BrokerEvent,
 }
 
+/// An event that a whole broker reports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrokerEvent {
     #[serde(flatten)]
@@ -25,6 +26,7 @@ pub struct BrokerEvent {
     pub about: Vec<About>,
 }
 
+/// The kinds of such events, with their data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 pub enum BrokerEventKind {
@@ -79,6 +81,7 @@ pub enum BrokerEventKind {
     Read,
 }
 
+/// The part that a message has in its exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MessageKind {

@@ -14,6 +14,7 @@ pub struct PlacedDump {
     pub dump: ThreadDump,
 }
 
+/// The threads of a process at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ThreadDump {
@@ -65,6 +66,7 @@ pub struct Thread {
     pub stack: Vec<Frame>,
 }
 
+/// The thing for which a thread waits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Awaited {
@@ -105,6 +107,7 @@ pub struct Request {
     pub since: u64,
 }
 
+/// One call on a thread's stack.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Frame {

@@ -16,6 +16,7 @@
 //! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
 //! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
 //! `kafka-server` and `junit` test it. The traces in `tests/golden/stories` have version 1.
+#![expect(clippy::disallowed_methods, reason = "the tests read stored files")]
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -133,7 +133,7 @@ mod tests {
     }
 
     fn returns(stage: &mut Stage, index: usize, operation: &Operation) -> Result<(), Violation> {
-        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation: &operation })
+        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation })
     }
 
     fn told_tail(end: u64) -> Operation {

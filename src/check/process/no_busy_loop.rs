@@ -120,7 +120,7 @@ mod tests {
         let busy = WorkDone { steps_in_busiest_second: 100_000, ..WorkDone::default() };
         let violation = stage.finish(End { efforts: &[busy], ..End::default() }).unwrap_err();
         assert_eq!(violation.message, "node 0 took 100000 steps within a second");
-        let (mut stage, operation) = (Stage::of(NoBusyLoop::default(), 3), &tail(Outcome::Open).into());
+        let (mut stage, operation) = (Stage::of(NoBusyLoop::default(), 3), &tail(Outcome::Open));
         (0..10_000).for_each(|index| stage.see(0, ObservedEvent::Invoked { index, operation }).unwrap());
         stage.finish(End { efforts: &[busy], ..End::default() }).unwrap();
     }

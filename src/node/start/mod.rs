@@ -85,6 +85,7 @@ pub struct Line {
     pub text: String,
 }
 
+/// The level of a line in the operator's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Severity {
     Info,

@@ -18,12 +18,12 @@ use crate::text::plain;
 macro_rules! run_flags {
     (
         $(#[$outer:meta])*
-        pub struct RunFlags {
+        $visibility:vis struct RunFlags {
             $(#[doc = $doc:literal] #[flag($flag:literal, $($uses:ident),+)] $(#[$arg:meta])* pub $field:ident: $kind:ty,)*
         }
     ) => {
         $(#[$outer])*
-        pub struct RunFlags {
+        $visibility struct RunFlags {
             $(#[doc = $doc] $(#[$arg])* pub $field: $kind,)*
         }
 

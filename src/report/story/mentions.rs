@@ -4,7 +4,7 @@
 //! Of a log line only the words are
 //! known, so a library needs no support from kraftbed.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use serde::Serialize;
 

@@ -191,15 +191,14 @@ impl World {
         for event in events {
             let Some(number) = event.record(self.now, ClientId(index as u32), &mut self.history) else { continue };
             let operation = &self.history.operations()[number];
-            let observed = &operation.clone().into();
             let what = match event {
                 Event::Invoked { .. } => {
                     self.monitor.on_invoked(number, operation);
-                    ObservedEvent::Invoked { index: number, operation: observed }
+                    ObservedEvent::Invoked { index: number, operation }
                 }
                 _ => {
                     self.monitor.on_returned(number, operation)?;
-                    ObservedEvent::Returned { index: number, operation: observed }
+                    ObservedEvent::Returned { index: number, operation }
                 }
             };
             let seen = self.keys.observe(&Observation::of_no_node(self.now, what));

@@ -33,19 +33,16 @@ use std::time::Duration;
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 use kraftbed::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use kraftbed::log::LogIdentity;
-use kraftbed::log::{DiskSeq, Gone, LoadId, QuorumState, Stored};
+use kraftbed::log::{Gone, LoadId, QuorumState, Stored};
 use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
-use kraftbed::raft::VoterNote;
 use kraftbed::raft::{
-    CallError, CallId, Config, Effect, Input, LinkId, Replica, Request, Response, RoleKind, Ticket, TicketResponse,
-    Voter, VoterSet,
+    CallError, CallId, Config, Effect, Input, LinkId, Replica, Request, Response, Ticket, Voter, VoterSet,
 };
-use kraftbed::record::RecordBatch;
 use kraftbed::time::{Instant, Now, Timestamp};
 
 use crate::raft::ask::{batch, duration, link, listener, node_id, within};
-use crate::raft::disk::{Disk, Write};
+use crate::raft::disk::Disk;
 use crate::raft::show;
 
 /// A script's world.

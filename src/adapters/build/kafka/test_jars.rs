@@ -1,6 +1,5 @@
 //! The class path of Kafka's own tests: the test jars of a release, or the classes of a built checkout.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use crate::adapters::build::kafka::adapter::is_before;
