@@ -15,9 +15,10 @@ pub(crate) fn of_violation(violation: &Violation) -> EventKind {
 }
 
 /// The kinds that are about snapshots, although their names do not say so.
-const ABOUT_SNAPSHOTS: [&str; 6] = [
+const ABOUT_SNAPSHOTS: [&str; 7] = [
     "campaigns_during_install",
     "chunk_requested_early",
+    "damage_without_fault",
     "fetch_during_install",
     "removed_within_retention",
     "restored_state_differs",
