@@ -1,7 +1,7 @@
 //! The build script: puts the bundle (the scenarios, kits and adapters), the manual and the commit into the program, so
 //! that it works without a checkout.
 //!
-//! `bundle` and `campaign::store::build` read its output. The manual's pages count neither for the program's digest
+//! `embedded` and `campaign::store::build` read its output. The manual's pages count neither for the program's digest
 //! nor for the `+` after its commit.
 //!
 //! A commit, or an edit of the bundle or of a page, compiles only release builds again, so that an installed program has that

@@ -38,7 +38,7 @@
 //! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
 //! | `net`, [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
 //! | [`queue`], `scheduled`, [`decide`] | the order of events, their kinds, and random choices |
-//! | [`foreign`] | the protocol of adapters, and the state of a node that another program plays |
+//! | [`adapter_protocol`] | the protocol of adapters, and the state of a node that another program plays |
 //! | `limits` | how fast links and disks are after the faults, and how soon a node must answer |
 //!
 //! `runner` runs a world to its end.

@@ -4,7 +4,7 @@ use regex_lite::Regex;
 
 use crate::source::{Breach, Source};
 
-/// The program reads these files through `bundle`, and tests through `support/repository.rs`.
+/// The program reads these files through `embedded`, and tests through `support/repository.rs`.
 pub fn is_not_compiled_in(sources: &[Source]) -> Vec<Breach> {
     let data = Regex::new(r#"include_(str|bytes)!\("([./]*(scenarios|kits|src/cores|src/kits)/|.*\.md")"#);
     let (data, mut breaches) = (data.expect("a pattern"), Vec::new());

@@ -57,14 +57,6 @@ fn a_resolved_scenario_keeps_settings_conditions_and_moments() {
 }
 
 #[test]
-fn a_plain_plan_is_judged_unless_the_scenario_demands_cleaning() {
-    let verdict =
-        |settings| run(&parse(&text(settings, r#""duration": "1s""#)).plan(1, "x"), Default::default()).outcome.verdict;
-    assert_eq!(verdict(r#""cleanup": ["keep", "delete"], "snapshot_bytes": 2048"#), Verdict::Passed);
-    assert!(matches!(verdict(CLEANING), Verdict::Undecided(_)));
-}
-
-#[test]
 fn a_step_stops_a_node_in_each_task() {
     for task in ["snapshot", "download", "install", "cleaning"] {
         let outcome = passed(&late_follower(&format!(

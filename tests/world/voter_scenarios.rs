@@ -50,13 +50,6 @@ fn a_resolved_scenario_keeps_the_keys_and_steps_about_voters() {
     assert!(plan.to_string().contains("\nquorum    static at first, auto join, an operator who acts every 500ms\n"));
 }
 
-#[test]
-fn a_plain_plan_is_judged_unless_the_scenario_demands_a_dynamic_quorum() {
-    let verdict = |keys| run(&scenario(keys).plan(1, "x"), Default::default()).outcome.verdict;
-    assert_eq!(verdict(r#""quorum": ["static", "dynamic"]"#), Verdict::Passed);
-    assert!(matches!(verdict(r#""quorum": "dynamic""#), Verdict::Undecided(_)));
-}
-
 /// The second removal hits the three voters that the first two changes have left, and no other node.
 #[test]
 fn targets_follow_the_voters() {

@@ -1,6 +1,6 @@
 //! The steps of a plan: when each is due, the nodes that it names, and its actions.
 //!
-//! `steps` reads them from a scenario, `write` writes them back, and `script` interprets them.
+//! `steps` reads them from a scenario, `write` writes them back, and `interpreter` interprets them.
 
 mod action;
 pub(crate) mod impairment;

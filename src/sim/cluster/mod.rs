@@ -19,7 +19,7 @@
 //! | `voters` | the committed voters, and the notes of nodes about them |
 //! | `watching` | what the cluster and the drivers tell the monitor |
 //! | [`faults`] | the effects of faults |
-//! | [`foreign`] | the inputs and outputs of nodes that another program plays |
+//! | [`adapter_nodes`] | the inputs and outputs of nodes that another program plays |
 
 pub(crate) mod adapter_nodes;
 mod boot;

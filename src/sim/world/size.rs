@@ -4,7 +4,6 @@
 //! Objects for messages, connections, reads, files and faults must be freed again, or long runs run out of memory. A
 //! test compares the counts after an hour with those after a minute.
 
-use crate::sim::hosts::Host;
 use crate::sim::world::World;
 
 /// The number of objects at one time.
@@ -30,12 +29,6 @@ pub struct WorldSize {
 }
 
 impl World<'_> {
-    /// A measure of the memory of the largest running node: the length of its whole state as `Debug` prints it. Nodes share
-    /// their buffers with the judge, so no count of the allocator belongs to one of them.
-    pub fn largest_node(&self) -> usize {
-        self.cluster.hosts().iter().filter_map(Host::node).map(|node| format!("{node:?}").len()).max().unwrap_or(0)
-    }
-
     /// The counts at this moment.
     pub fn holdings(&self) -> WorldSize {
         let disks = self.cluster.hosts().iter().map(|host| &host.disk);
