@@ -104,7 +104,7 @@ pub enum Output {
     Told { id: OperationId, told: Completion },
 }
 
-/// The result of an operation. The tables of [`outcome`] map every wire code to Ok, Failed or Open.
+/// The result of an operation. The tables of `outcome` map every wire code to Ok, Failed or Open.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Completion {
     /// The batch was appended at this base offset.

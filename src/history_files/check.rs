@@ -179,7 +179,7 @@ pub fn verdict_of(checked: &Checked) -> HistoryVerdict {
     }
 }
 
-/// [`verdict_of`] as a value of JSON.
+/// `verdict_of` as a value of JSON.
 pub fn facts(checked: &Checked) -> Value {
     serde_json::to_value(verdict_of(checked)).expect("invariant: names are keys")
 }

@@ -218,7 +218,7 @@ impl Layout {
         assert!(out.len() > before, "every disk operation yields a file operation that completes it");
     }
 
-    /// The operations for the [`BackgroundQueue`](crate::log::BackgroundQueue) that raise the recovery point.
+    /// The operations for the `BackgroundQueue` that raise the recovery point.
     pub fn raise_recovery_point(&mut self, point: Offset) -> Vec<FileOp> {
         assert!(point <= self.end(), "the recovery point {point} is beyond the log's end {}", self.end());
         let mut out = Vec::new();

@@ -1,8 +1,8 @@
 //! The replicated log and its bytes on disk. This module opens no file.
 //!
 //! This file defines the types that `raft` and the disk share. `raft` emits a [`DiskOp`], which says what must be
-//! durable. [`layout`] translates it to [`FileOp`]s: the file, the bytes and the syncs. A driver carries these out one
-//! after another, and reports completions as [`DiskSeq`]. [`recovery`] works in the other direction: it reads file
+//! durable. `layout` translates it to [`FileOp`]s: the file, the bytes and the syncs. A driver carries these out one
+//! after another, and reports completions as [`DiskSeq`]. `recovery` works in the other direction: it reads file
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
 //! `file` defines the names of the files ([`FileName`]) and the operations on them. `snapshot` has the format of snapshots, and

@@ -26,7 +26,7 @@ pub enum Output {
     Resume { connection: ConnectionId },
     /// Put a file operation into the [`crate::log::FileQueue`].
     File(QueuedOp),
-    /// Put these operations into the [`crate::log::BackgroundQueue`].
+    /// Put these operations into the `crate::log::BackgroundQueue`.
     RaiseRecoveryPoint(Vec<FileOp>),
     /// Read this range of a file, and report `Loaded`.
     Load { load: LoadId, range: FileRange },

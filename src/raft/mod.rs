@@ -18,7 +18,7 @@
 //! **Commit.** The leader stamps the batches of an [`Input::Propose`], appends them, and passes them to the disk and to
 //! all parked fetches in the same step. It knows how far each log is durable: its own from [`Input::DiskDone`], the
 //! others' from their fetches. Records that a majority holds are committed, provided that one of them is of the
-//! leader's own epoch. Then the *high watermark* rises ([`voters::high_watermark`]), [`Effect::Apply`] passes the
+//! leader's own epoch. Then the *high watermark* rises (`voters::high_watermark`), [`Effect::Apply`] passes the
 //! batches to the state machine, and the proposals are answered. The leader also answers all fetches that carry a lower
 //! high watermark at once (KIP-1166), so that the followers learn the new one.
 //!
@@ -50,7 +50,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`replica`], `step` | handles a step; its inputs and effects |
+//! | `replica`, `step` | handles a step; its inputs and effects |
 //! | `requests`, `responses` | the checks of messages that all roles have in common |
 //! | `role/` | one struct for each role; its `poll` returns the role that it wants to change to |
 //! | `transition` | the only place that changes the role |
@@ -67,7 +67,7 @@
 //! | `probes`, `routes` | ask which replica answers at an address; the addresses to try beside the recorded ones |
 //! | `shutdown` | hands leadership over, and closes the log |
 //! | `invariants` | the conditions that are checked after every step |
-//! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
+//! | `config`, `message`, `note`, `view`, `voters` | settings, messages, events for the trace, visible state, voter sets |
 //!
 //! # The rules of durability
 //!
@@ -89,7 +89,7 @@
 //! | R14: cleaning removes whole segments below a snapshot, oldest first, each durably, while the retention is exceeded | `snapshots/saving.rs`; the layout; the start |
 //! | R15: a leader offers a snapshot only if its log cannot serve the fetch, and its oldest one first | [`crate::log::Log::position`]; `role/leader/snapshots.rs` |
 //! | R16: an install leaves the old log or the new one after any crash; R17: it acknowledges nothing | `snapshots/installing.rs` |
-//! | R18: the last voter record in memory is in force; a truncation restores the one before | [`VoterHistory`] |
+//! | R18: the last voter record in memory is in force; a truncation restores the one before | `VoterHistory` |
 //! | R19: one change at a time, after a commit in the leader's epoch; R20: only keys of the present set count | `role/leader/changes.rs` |
 //! | R21: a removed voter campaigns until it knows that its removal is committed | `membership.rs` |
 //! | R22: a replica votes by the logs, not by its own set, which may be stale | `requests.rs` |

@@ -3,7 +3,7 @@
 //! A batch has a header of 61 bytes and a body. The header is decoded once to a [`BatchHeader`]. The body stays a slice
 //! of the buffer in which it arrived. The checksum does not cover the base offset and the leader epoch, so the leader
 //! sets them by encoding only the header again. A large body goes from the socket to the disk and to the followers
-//! without a copy. (Small ones are copied, because that is cheaper.) This holds for compressed bodies, too: [`compress`]
+//! without a copy. (Small ones are copied, because that is cheaper.) This holds for compressed bodies, too: `compress`
 //! decompresses them only for readers of single records.
 //!
 //! This module does not know the meaning of an epoch, nor where a batch is stored.

@@ -32,7 +32,7 @@ pub struct Record {
     pub value: Option<Bytes>,
     /// The number of headers.
     pub header_count: u32,
-    /// The encoded headers, which are valid. [`Record::header_keys`] decodes them.
+    /// The encoded headers, which are valid. `Record::header_keys` decodes them.
     pub headers: Bytes,
 }
 

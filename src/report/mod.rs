@@ -68,7 +68,7 @@ pub struct Finding {
     pub prefix: Option<Prefix>,
     /// The events that led to the violation, by number in [`Report::events`], in their order.
     pub causes: Vec<usize>,
-    /// A sentence for each of these events, from the [`story`] of the violation; empty if it has none.
+    /// A sentence for each of these events, from the `story` of the violation; empty if it has none.
     pub words: Vec<String>,
     /// How many equal events in a row each of these events stands for; empty if each stands for itself.
     pub times: Vec<usize>,

@@ -102,7 +102,7 @@ pub const CONDITION: &[&str] = &[
 ];
 
 /// The actions of `do`. `heal` and `upgrade` may stand alone as strings. The faults from `slow_sync` to `task_stall` are those of
-/// [`crate::scenario::impairment`].
+/// `script::impairment`.
 pub const ACTIONS: &[&str] = &[
     "crash",
     "power",

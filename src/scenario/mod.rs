@@ -15,7 +15,7 @@
 //! additional key changes no other value. Random choices *during* a run (which link, which sector) are made by the
 //! simulator.
 //!
-//! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against [`keys`].
+//! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against `keys`.
 
 pub(crate) mod core_settings;
 pub(crate) mod decisions;

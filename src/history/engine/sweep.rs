@@ -40,7 +40,7 @@ pub struct LogHistory {
     pub entries: Vec<LogEntry>,
     /// Values that were appended, as dense numbers: number `n` is the `n`th that was.
     pub values: u32,
-    /// Values that were read with their offsets, ascending by offset; [`INVENTED`] for a value that was never appended.
+    /// Values that were read with their offsets, ascending by offset; `INVENTED` for a value that was never appended.
     pub cells: Vec<(u64, u32)>,
 }
 

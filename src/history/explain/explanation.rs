@@ -42,7 +42,7 @@ pub fn explain(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> E
     Explanation { sentence: message(history, all, &reason), operations, elements: reason.elements() }
 }
 
-/// The sentence of [`explain`] alone.
+/// The sentence of `explain` alone.
 pub fn sentence(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> String {
     explain(history, all, conflict).sentence
 }
