@@ -9,7 +9,7 @@
 //!
 //! | part | job |
 //! |---|---|
-//! | [`node`], `output` | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
+//! | [`node`], `output` | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`](output::Output)s |
 //! | `start/` | from a directory to a node: formatting, recovery, and the refusals |
 //! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |

@@ -1,6 +1,6 @@
 //! The simulator: many nodes and clients on one thread, in virtual time.
 //!
-//! A [`World`] is made from a plan, and runs to an [`crate::outcome::Outcome`]. It simulates time, the network, the disks and the
+//! A `World` is made from a plan, and runs to an [`crate::outcome::Outcome`]. It simulates time, the network, the disks and the
 //! faults. The nodes and clients are the same code as in the server, with the same inputs and outputs.
 //!
 //! A world has three parts, each a type with its own state and its own folder:

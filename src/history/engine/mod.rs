@@ -18,7 +18,7 @@
 //! | [`witness`] | whether a witnessed order of the changes explains the whole history | O(n log n) |
 //!
 //! No verdict leaves without proof: an order is replayed ([`proof`]), and a history without one is reduced to the few operations
-//! that already have none (`conflict.rs`). [`orders`] explains why each order of these fails.
+//! that already have none (`conflict.rs`). [`super::explain::orders`] explains why each order of these fails.
 //! `order`, `longest` and `log_order` give a page its order. `precedence` orders the operations that have equal times.
 
 pub(crate) mod bits;

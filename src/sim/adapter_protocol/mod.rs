@@ -1,7 +1,7 @@
 //! Nodes with another core than ours: another program plays them, in any language.
 //!
 //! The program speaks the protocol of `src/adapters/PROTOCOL.md`. The simulator neither starts it nor waits for it: it
-//! gets a [`Pipe`], a function from the bytes of a line to the bytes of the answer. The caller decides how the pipe
+//! gets a `Pipe`, a function from the bytes of a line to the bytes of the answer. The caller decides how the pipe
 //! answers: by a process with a timeout, or by a function of a test.
 //!
 //! This module does not know the cluster. `sim/cluster/adapter_nodes` carries out the outputs on its disks and its network.

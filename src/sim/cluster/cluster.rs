@@ -51,7 +51,7 @@ pub(crate) struct Cluster<'p> {
     pub(super) outputs: Vec<Output>,
 }
 
-/// The [`ClusterView`] of a cluster. It borrows single fields, so the monitor can change at the same time.
+/// The `ClusterView` of a cluster. It borrows single fields, so the monitor can change at the same time.
 macro_rules! view_of {
     ($cluster:expr) => {
         &$crate::sim::monitor::ClusterView {
