@@ -86,9 +86,9 @@ fn every_plant_has_a_scenario_that_names_what_must_catch_it() {
     for &plant in Plant::ALL {
         let scenario = &shipped[&format!("planted/{plant}")];
         assert_eq!(scenario.plants(), Plants::NONE.and(plant), "{plant}");
-        let demanded = scenario.expect().violates.is_some().then_some(1000);
+        let is_soon = scenario.expect().within_seeds.map(|seeds| seeds <= 1000);
         assert_eq!(scenario.expect().violates.is_none(), plant.is_harmless(), "{plant}");
-        assert_eq!(scenario.expect().within_seeds, demanded, "{plant}");
+        assert_eq!(is_soon, (!plant.is_harmless()).then_some(true), "{plant} must be caught within 1000 seeds");
     }
     let elsewhere = shipped.iter().filter(|(name, _)| !name.starts_with("planted/"));
     elsewhere.for_each(|(name, scenario)| assert!(scenario.plants().is_empty(), "{name} plants a bug"));
