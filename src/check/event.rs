@@ -291,7 +291,7 @@ pub enum ObservedEvent<'a> {
     DescribeArrived,
     /// The node answers it; `None` for a refusal.
     Described(Option<&'a QuorumInfo>),
-    /// The node answers such a request. `records_at_arrival` counts the voter records that the ledger had when it
+    /// The node answers such a request, with Kafka's `error` code. `records_at_arrival` counts the voter records that the ledger had when it
     /// arrived. `alone_in` is the epoch that the node led then, unless another such request has been open there since.
     ChangeAnswered {
         change: &'a VoterChange,

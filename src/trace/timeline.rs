@@ -60,6 +60,9 @@ struct EventLine {
     #[serde(skip_serializing_if = "Option::is_none")]
     incarnation: Option<u32>,
     kind: &'static str,
+    /// The name of a message that was sent, if it was decoded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
     /// The name of a node's note.
     #[serde(skip_serializing_if = "Option::is_none")]
     note: Option<&'static str>,
@@ -90,7 +93,11 @@ pub fn json_line(event: &Event) -> String {
         ..EventLine::default()
     };
     match &event.kind {
-        EventKind::Sent { to, message } => (line.to, line.fields) = (Some(words::place(*to)), message.fields()),
+        EventKind::Sent { to, message } => {
+            line.to = Some(words::place(*to));
+            line.message = message.name();
+            line.fields = message.fields();
+        }
         EventKind::Lost { to, .. } => line.to = Some(words::place(*to)),
         EventKind::Received { from, .. } => line.from = Some(words::place(*from)),
         EventKind::Note(note) => line.note = Some(note.name()),

@@ -45,7 +45,8 @@ fn a_wrong_answer_to_a_search_shows_the_time_that_was_asked_for() {
     let desk = Desk::new("stories/fields");
     let run = ["run", "dense_clients", "--seed", "2", "--plant", "search_ends_at_batch", "--trace"];
     let lines = desk.call(&[&run[..], &["--output-format", "json"]].concat()).stdout;
-    let events = Vec::from_iter(lines.lines().map_while(|line| serde_json::from_str::<Value>(line).ok()));
+    let mut events = Vec::from_iter(lines.lines().map(|line| serde_json::from_str::<Value>(line).expect(line)));
+    assert_eq!(events.pop().expect("the result")["seed"], 2);
     assert_eq!(events.len(), desk.read("sim-results/dense_clients/2/events.jsonl").lines().count());
     let cause = |event: &Value| &events[event["cause"].as_u64().expect("a cause") as usize];
     let response = cause(cause(events.last().expect("the violation")));
@@ -55,7 +56,9 @@ fn a_wrong_answer_to_a_search_shows_the_time_that_was_asked_for() {
             && event["place"] == response["to"]
             && event["what"].as_str().is_some_and(|what| what.ends_with(id))
     };
-    let asked = &events.iter().rfind(is_request).expect("the request")["fields"]["timestamp"];
+    let request = events.iter().rfind(is_request).expect("the request");
+    assert_eq!([&request["message"], &response["message"]], ["ListOffsetsRequest", "ListOffsetsResponse"]);
+    let asked = &request["fields"]["timestamp"];
     let (offset, found) = (&response["fields"]["offset"], &response["fields"]["timestamp"]);
     assert!(asked.is_i64() && offset.is_u64() && found.is_i64(), "{asked} {response}");
     let told = desk.call(&run).stdout;

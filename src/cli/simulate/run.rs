@@ -235,7 +235,7 @@ impl JudgedRun<'_> {
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let timeline =
             self.played.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
-        say_lines(schema::pretty(&RunOutput {
+        let output = RunOutput {
             figures: RunFigures { known: self.cured(), ..figures },
             warnings: &self.warnings,
             disks: Disks::of(self.plan, self.ordered.clone()),
@@ -245,7 +245,9 @@ impl JudgedRun<'_> {
             real: self.real(),
             causes: &self.evidence,
             folder: folder.map(Path::to_string_lossy),
-        }))
+        };
+        // With events before it, each line is one JSON value.
+        say_lines(if arguments.trace { schema::compact(&output) } else { schema::pretty(&output) })
     }
 
     fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {

@@ -113,6 +113,16 @@ impl Message {
         )
     }
 
+    /// Its name, such as `VoteRequest` or `ProduceResponse`; `None` if the message was not decoded.
+    pub(crate) fn name(&self) -> Option<String> {
+        match self {
+            Message::Rpc(rpc) => Some(rpc.name()),
+            Message::Request { name, .. } => Some(format!("{name}Request")),
+            Message::Response { request, .. } => Some(format!("{request}Response")),
+            _ => None,
+        }
+    }
+
     /// Its fields by name, without those that have no value; empty if the message was not decoded.
     pub(crate) fn fields(&self) -> Map<String, Value> {
         let decoded = match self {

@@ -171,6 +171,26 @@ impl Rpc {
         }
     }
 
+    /// Its name in Kafka's protocol, or that of its label.
+    pub(super) fn name(&self) -> String {
+        let name = match self {
+            Rpc::VoteRequest { .. } => "VoteRequest",
+            Rpc::VoteResponse { .. } => "VoteResponse",
+            Rpc::BeginEpochRequest { .. } => "BeginQuorumEpochRequest",
+            Rpc::BeginEpochResponse { .. } => "BeginQuorumEpochResponse",
+            Rpc::EndEpochRequest { .. } => "EndQuorumEpochRequest",
+            Rpc::EndEpochResponse { .. } => "EndQuorumEpochResponse",
+            Rpc::FetchRequest { .. } => "FetchRequest",
+            Rpc::FetchResponse { .. } => "FetchResponse",
+            Rpc::SnapshotRequest { .. } => "FetchSnapshotRequest",
+            Rpc::SnapshotResponse { .. } => "FetchSnapshotResponse",
+            Rpc::VoterChange { api, .. } | Rpc::Upgrade { api, .. } => return format!("{api}Request"),
+            Rpc::ChangeOutcome { api, .. } => return format!("{api}Response"),
+            Rpc::Labelled { name, .. } => name,
+        };
+        name.to_owned()
+    }
+
     pub(super) fn api(&self) -> Api {
         match self {
             Rpc::VoteRequest { pre_vote: true, .. } | Rpc::VoteResponse { pre_vote: true, .. } => Api::PreVote,
