@@ -28,11 +28,23 @@ const REAL: [&str; 7] = [
     "src/digest.rs",
 ];
 
-const MAIN: &str = r#"mod bundle; mod digest;
+const MANIFEST: &str = "[package]
+name = 'kraftbed'
+edition = '2024'
+build = 'src/build.rs'
+
+[dependencies]
+walkdir = { version = '3', default-features = false }
+
+[build-dependencies]
+walkdir = { version = '3', default-features = false }
+";
+
+const MAIN: &str = r#"mod embedded; mod digest;
 fn main() {
-    let files = Vec::from_iter(bundle::below("src").chain(bundle::below("scenarios")));
-    print!("{:?}", (env!("KRAFTBED_COMMIT"), env!("KRAFTBED_COMPILED"), bundle::is_edited(), files));
-    print!("\n{:?}", bundle::page("src/README.md").map(|page| page.ends_with("More.\n")));
+    let files = Vec::from_iter(embedded::below("src").chain(embedded::below("scenarios")));
+    print!("{:?}", (env!("KRAFTBED_COMMIT"), env!("KRAFTBED_COMPILED"), embedded::is_edited(), files));
+    print!("\n{:?}", embedded::page("src/README.md").map(|page| page.ends_with("More.\n")));
 }"#;
 
 struct Package(PathBuf);
@@ -45,7 +57,7 @@ impl Package {
         for file in REAL.into_iter().chain(pages().iter().map(String::as_str)) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }
-        package.add("Cargo.toml", "[package]\nname = 'kraftbed'\nedition = '2024'\nbuild = 'src/build.rs'\n");
+        package.add("Cargo.toml", MANIFEST);
         package.add(".gitignore", "/target\n");
         package.add("src/main.rs", MAIN);
         for file in BUNDLED.into_iter().chain([COMPILED]) {
