@@ -28,7 +28,10 @@ pub(super) fn count_run(
     let known = found.iter().filter_map(|found| {
         let property = match found.recognised {
             Recognised::BySymptom { property } => property,
-            Recognised::ByCause => &list.findings.iter().find(|it| it.name == found.name)?.violations.first()?.property,
+            Recognised::ByCause => {
+                let listed = list.findings.iter().find(|it| it.name == found.name)?;
+                listed.violations.first().map(|first| &first.property).or(listed.threatens.as_ref())?
+            }
         };
         Some(KnownPair { property, finding: &found.name })
     });

@@ -120,6 +120,8 @@ pub struct ListedFinding {
     /// The runs that show other ways to its cause, which a fix of the first can leave open.
     #[serde(default)]
     pub variants: Vec<ShownBy>,
+    /// The property that it can violate, for a finding without `violations`.
+    pub threatens: Option<String>,
     /// The violations by which it shows. A finding whose cure reports needs them only where that cure can be unfit.
     #[serde(default)]
     pub violations: Vec<ListedViolation>,

@@ -132,6 +132,7 @@ A finding:
   variants       Optional: a list of further entries like shown_by, for other ways to the same cause. A sweep prints
                  GONE only if it has tried all of them.
   counts_window  Optional. true if the cause of the finding is in many runs in which it does no harm.
+  threatens      Optional. The property beside which a sweep's page shows a finding without violations.
   needs_application
                  Optional. true if only the JUnit test of an application shows it. This command leaves it out.
   same_cause_as  Optional: the name of the finding of which this one is a further symptom.
