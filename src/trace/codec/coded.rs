@@ -39,7 +39,7 @@ macro_rules! struct_layout {
     };
 }
 
-/// The same for an enum, with the tag of each variant. `what` names the enum in errors.
+/// Implements `Coded` for an enum, with the tag of each variant. `what` names the enum in errors.
 macro_rules! enum_layout {
     ($name:ident, $what:literal: $($tag:literal => $variant:ident $({ $($field:ident),* })? $(($item:ident))?,)*) => {
         impl Coded for $name {

@@ -76,7 +76,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// What one replica applies, all apply, in the same place, and without gaps.
+    /// All replicas apply the same records at the same offsets, without gaps.
     fn judge_applied(&mut self, id: u32, batches: &[RecordBatch]) -> Outcome {
         let node = self.nodes.get_mut(&id).ok_or("no such node")?;
         for batch in batches {
