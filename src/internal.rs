@@ -103,7 +103,7 @@ pub mod node {
     pub use crate::node::settings::properties::Properties;
     pub use crate::node::settings::server::VoterSource;
     pub use crate::node::start::decision::{Decision, decide};
-    pub use crate::node::start::{Machine, StartSettings};
+    pub use crate::node::start::{Machine, ReadError, StartSettings};
     pub use crate::node::wire::answers::answer as read_answer;
     pub use crate::node::wire::names::{LeaderAt, Names};
     pub use crate::node::wire::replica_fetch::read_request as read_replica_fetch;

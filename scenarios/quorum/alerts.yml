@@ -39,3 +39,11 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} does not vote. Its /healthz says why."
+
+      - alert: KraftbedRecordsDamaged
+        expr: kraftbed_repair_start_offset >= 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has damaged records, and no other node gives them. Its /healthz says more."

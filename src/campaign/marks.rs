@@ -101,6 +101,8 @@ pub(crate) const DEMANDED: &[(Counter, &[&str])] = &[
     (Counter::Truncated, &["all_of_segment", "synced_records", "unsynced_records", "whole_segment"]),
     // Files that recovery cuts.
     (Counter::RecoveryCut, &["recovery_point", "segment", "segment_below_recovery_point"]),
+    // Repairs of damaged logs.
+    (Counter::Repair, &["cut_uncommitted", "lost_vote", "stood_still", "stood_still_together", "while_running"]),
     // Limits of a node.
     (Counter::Limit, &["requests in flight", "unflushed bytes"]),
 ];

@@ -39,6 +39,8 @@ pub(crate) enum Counter {
     Checks,
     /// The cuts in recovery, by the kind of file.
     RecoveryCut,
+    /// The repairs of damaged files, and the excuses for a node that cannot heal.
+    Repair,
     /// The runs in which a known finding was compared with the release of its core.
     RisenAmong,
     /// Those of them that meet the finding with the release.
@@ -111,6 +113,7 @@ impl Counter {
             Counter::Note => "note",
             Counter::Checks => "property",
             Counter::RecoveryCut => "recovery_cut",
+            Counter::Repair => "repair",
             Counter::RisenAmong => "risen_among",
             Counter::RisenFrom => "risen_from",
             Counter::RisenTo => "risen_to",

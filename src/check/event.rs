@@ -61,9 +61,11 @@ pub enum DamageEvent<'a> {
     SkipsKeptRecords { start: Offset },
     /// A start refuses because of this file, and gives this advice. `is_derived`: the file follows from the log.
     Refuses { file: FileName, is_derived: bool, advice: &'a [Advice] },
-    /// A start removes intact records of this segment. `is_kept`: the node has set the whole file aside.
-    Removes { file: FileName, is_kept: bool },
-    /// This file is still damaged so long after the faults, although the operator has followed all advice.
+    /// A start cuts this segment at its damage, although a peer could repair it.
+    Cuts { file: FileName },
+    /// A repair writes this file, for which a disk of this size has no room.
+    FillsDisk { file: FileName, capacity_bytes: u64 },
+    /// This file is still damaged so long after the faults.
     Stays { file: FileName, since: Duration },
 }
 

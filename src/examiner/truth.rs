@@ -64,6 +64,8 @@ pub(crate) struct Cleaning {
     pub starts_with_zstd: bool,
     /// The epoch of the record before the start; 0 if there is none.
     pub epoch_before: i32,
+    /// Whether damage has left the leader no file with that epoch. It then offers a snapshot to a replica that fetches at the start.
+    pub has_lost_epoch_before: bool,
     /// Oldest first.
     pub snapshots: Arc<[StoredSnapshot]>,
     /// The most bytes of a snapshot in one response.

@@ -103,7 +103,7 @@ fn read_offset_of(wanted: &str, bytes: &[u8]) -> Result<Option<Offset>, TextErro
 }
 
 /// The content of the `recovering` marker.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::log) struct Marker {
     /// The highest epoch in which the node may have taken part.
     pub epoch: Epoch,

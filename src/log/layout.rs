@@ -29,7 +29,7 @@
 pub(in crate::log) mod damage;
 pub(in crate::log) mod snapshots;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
@@ -67,8 +67,6 @@ pub struct Layout {
     rolls_next: bool,
     /// The `.index` files that were read last, the newest one first.
     indexes: VecDeque<(FileName, Bytes)>,
-    /// The segments with damaged records, which the next recovery must not skip.
-    distrusted: BTreeSet<Offset>,
     kept: Vec<FileName>,
     planned: Option<DiskSeq>,
 }
@@ -172,7 +170,6 @@ impl Layout {
             snapshots,
             rolls_next,
             indexes,
-            distrusted: BTreeSet::new(),
             kept,
             planned,
         }

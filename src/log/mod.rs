@@ -6,7 +6,8 @@
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
 //! `file` defines the names of the files ([`FileName`]) and the operations on them. `snapshot` has the format of snapshots, and
-//! `retention` their settings. `verification` finds damage in the segments of a running node. `identity` tells logs apart.
+//! `retention` their settings. `verification` finds damage in the segments of a running node, and `cursor` marks the place
+//! at which a repair begins. `identity` tells logs apart.
 //!
 //! ```text
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
@@ -14,6 +15,7 @@
 
 mod background;
 pub(crate) mod checkpoint;
+mod cursor;
 pub(crate) mod dump;
 mod dump_control;
 pub(crate) mod epochs;
@@ -31,6 +33,7 @@ pub(crate) mod snapshot;
 mod snapshot_writer;
 pub(crate) mod verification;
 
+pub use cursor::{Cursor, Patch};
 pub use epochs::EpochStart;
 pub use file::{Directory, FileName, FileOp, FileRange, Replaced};
 pub use identity::{LogId, LogIdentity};
@@ -44,13 +47,15 @@ pub use snapshot::Snapshot;
 pub use snapshot_writer::SnapshotWriter;
 
 pub(crate) use background::BackgroundQueue;
+pub(crate) use cursor::Walked;
 pub(crate) use epochs::EpochIndex;
 pub(crate) use identity::{Beginning, Writer};
 pub(crate) use log::{Log, Slice};
 pub(crate) use producers::ProducerTable;
 pub(crate) use queue::{FileQueue, QueuedOp};
-pub(crate) use recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
+pub(crate) use recovery::advice::{ALLOW_VOTE, Advice, Refused};
 pub(crate) use recovery::aside::{Aside, Kept};
+pub(crate) use recovery::hole::{Hole, Lack};
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
 pub(crate) use segment::FirstBatch;
 

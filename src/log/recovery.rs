@@ -1,18 +1,17 @@
 //! Turns any state of a data directory into a valid log, with a reason for every byte that is removed (R11, R12).
 //!
 //! Recovery reads the small files and the newest snapshot (`snapshots`), passes over the segments below it (`skip`), reads
-//! every batch of the others (`scan`, `epochs`), and decides where the log ends (`loss`), and whether another voter has the rest (`voters`).
-//! Then it either refuses with `advice`, or lists the files to keep (`aside`) and repairs the directory (`repair`), one file
-//! operation at a time. It may be interrupted between any two
-//! operations and start again: no repair destroys the data that the decision depends on, so the second attempt decides
-//! the same.
+//! every batch of the others (`scan`, `epochs`), and looks behind any damage (`survey`, `voters`). It stops at a `hole` that a peer
+//! must fill. Otherwise it decides where the log ends (`loss`). Then it either refuses with `advice`, or lists the files to keep
+//! (`aside`) and repairs the directory (`repair`), one file operation at a time. It may be interrupted between any two operations
+//! and start again: no repair destroys the data that the decision depends on, so the second attempt decides the same.
 //!
 //! The meaning of missing records depends on the *recovery point*. All records below it were durable once.
 //!
 //! | where | meaning | consequence |
 //! |---|---|---|
 //! | at or above the recovery point | the incomplete end that any power loss may leave; valid batches after it are removed, too, because sectors that were not synced survive in any order | none |
-//! | below it | synced data is missing: the disk has lost it, or the files were changed by hand | [`Recovered::recovering`] (R11); with a single voter, [`RecoveryError`] |
+//! | below it | synced data is missing: the disk has lost it, or the files were changed by hand | kraftbed's node fetches the batch from a peer (R27); another driver gets a cut log and [`Recovered::recovering`] (R11); with a single voter, [`RecoveryError`] |
 //!
 //! If the recovery point is lost, any record may have been below it. A node writes the point before its first record, so a missing
 //! point is lost, too. Only Kafka's directories and those of earlier releases may never have had one: there any damage counts as a loss.
@@ -29,12 +28,14 @@
 pub(in crate::log) mod advice;
 pub(in crate::log) mod aside;
 mod epochs;
+pub(in crate::log) mod hole;
 mod loss;
 mod recovered;
 mod repair;
 mod scan;
 mod skip;
 pub(in crate::log) mod snapshots;
+mod survey;
 mod voters;
 
 pub use recovered::{Cut, Recovered};
@@ -48,15 +49,16 @@ use litemap::LiteMap;
 use crate::ids::{Epoch, Offset, uuid_to_text};
 use crate::log::checkpoint::{self, Marker, TextError};
 use crate::log::layout::{Found, Settings};
-use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
+use crate::log::recovery::advice::{Advice, Refused};
 use crate::log::recovery::aside::Aside;
 use crate::log::recovery::epochs::Dispute;
 use crate::log::recovery::loss::Synced;
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::skip::Skip;
-use crate::log::recovery::snapshots::{FoundSnapshots, Missing, Search};
-use crate::log::recovery::voters::{Survey, VoterEvidence};
+use crate::log::recovery::snapshots::{FoundSnapshots, Search};
+use crate::log::recovery::survey::Survey;
+use crate::log::recovery::voters::VoterEvidence;
 use crate::log::{
     EpochIndex, FileName, FileOp, FileRange, Layout, MetaProperties, QuorumState, SnapshotFile, SnapshotId,
     SnapshotSettings,
@@ -123,15 +125,18 @@ pub struct Recovery {
     texts: Texts,
     /// `None` in an audit that ignores the snapshots.
     search: Option<Search>,
-    missing: Missing,
     scan: Scan,
     dispute: Dispute,
+    survey: Survey,
     voters: VoterEvidence,
     cuts: Vec<Cut>,
     aside: Vec<Aside>,
     recovering: Option<Epoch>,
     /// Whether an operator has decided that the node goes on with its valid records.
     is_loss_accepted: bool,
+    stops_at_holes: bool,
+    /// The offset from whose segment on nothing is skipped.
+    reads_from: Option<Offset>,
 }
 
 /// The current phase.
@@ -143,7 +148,7 @@ enum Phase {
     Skip(Skip),
     /// Reads the batches.
     Scan,
-    Survey(Survey),
+    Survey,
     /// Compares the index files with the batches.
     Indexes(Indexes),
     /// Repairs the directory.
@@ -163,6 +168,12 @@ struct Texts {
     checkpoint: Option<EpochIndex>,
     /// Whether `partition.metadata` contains the topic's id.
     is_topic_named: bool,
+    /// The recovery point that an accepted loss overrules.
+    overruled_point: Offset,
+    /// The start of the log by the epoch checkpoint, if an accepted loss overrules that file.
+    overruled_start: Option<Offset>,
+    /// The files that cannot be read, and that the repairs set aside.
+    unusable: Vec<(FileName, String)>,
 }
 
 impl Recovery {
@@ -179,7 +190,6 @@ impl Recovery {
         Recovery {
             scan: Scan::new(&files, Offset::ZERO, &options),
             search: None,
-            missing: None,
             options,
             files,
             phase: Phase::Texts(0),
@@ -192,6 +202,9 @@ impl Recovery {
             aside: Vec::new(),
             recovering: None,
             is_loss_accepted: false,
+            stops_at_holes: false,
+            reads_from: None,
+            survey: Survey::default(),
         }
     }
 
@@ -214,8 +227,8 @@ impl Recovery {
                 Phase::Snapshots => self.on_snapshots()?,
                 Phase::Skip(_) => self.on_skip(),
                 Phase::Scan => self.on_scan()?,
-                Phase::Survey(survey) => {
-                    let range = survey.next(self.supplied.take(), &mut self.voters);
+                Phase::Survey => {
+                    let range = self.survey.next(self.supplied.take(), &mut self.voters);
                     if range.is_none() {
                         self.phase = Phase::Scan;
                     }
@@ -244,12 +257,6 @@ impl Recovery {
         assert!(self.supplied.is_none(), "a range is supplied once");
         bytes.truncate(usize::try_from(demanded.length).unwrap_or(usize::MAX));
         self.supplied = Some(bytes);
-    }
-
-    /// Where a file of the log is missing or empty whose records were durable once: its first offset, and that of the next file. No
-    /// power loss removes such a file. The repairs would remove all later ones, too, so a driver may refuse the first repair.
-    pub(crate) fn missing_file(&self) -> Option<(Offset, Offset)> {
-        self.scan.gap().filter(|(from, _)| self.texts.synced.may_include(*from))
     }
 
     fn plants(&self) -> Plants {
@@ -361,8 +368,15 @@ impl Recovery {
                 self.texts.meta = Some(checkpoint::read_meta(bytes).map_err(refuse)?);
                 self.search.iter_mut().for_each(|it| it.found.own = checkpoint::read_own_properties(bytes));
             }
-            FileName::QuorumState => self.texts.quorum = Some(QuorumState::parse(bytes).map_err(refuse)?),
-            FileName::RecoveryPoint if self.is_loss_accepted => {}
+            // Without the file, a voter knows that it may have forgotten its vote (R11).
+            FileName::QuorumState => match QuorumState::parse(bytes) {
+                Ok(state) => self.texts.quorum = Some(state),
+                Err(error) if self.search.is_none() => return Err(refuse(error)),
+                Err(error) => self.texts.unusable.push((file, format!("byte {}: {}", error.at, error.reason))),
+            },
+            FileName::RecoveryPoint if self.is_loss_accepted => {
+                self.texts.overruled_point = checkpoint::read_recovery_point(bytes).ok().flatten().unwrap_or_default();
+            }
             // Without the recovery point it is unknown which records were durable, so recovery assumes the worst.
             FileName::RecoveryPoint => match checkpoint::read_recovery_point(bytes) {
                 Ok(point) => {
@@ -377,7 +391,7 @@ impl Recovery {
             FileName::Recovering => match checkpoint::read_marker(bytes) {
                 Ok(marker) => self.texts.marker = Some(marker),
                 Err(error) => {
-                    self.texts.is_marker_lost = true;
+                    self.texts.is_marker_lost = !self.is_loss_accepted;
                     self.cuts.push(unreadable(file, bytes, error, ASSUMES_LOSS));
                 }
             },
@@ -387,31 +401,23 @@ impl Recovery {
                 Err(error) => self.cuts.push(unreadable(file, bytes, error, "the file is rebuilt from the batches")),
             },
             FileName::PartitionMetadata => self.read_topic(bytes)?,
-            FileName::Snapshot(_) => self.read_bootstrap(bytes)?,
+            FileName::Snapshot(_) => self.read_bootstrap(bytes),
             _ => unreachable!("only small files are read as text"),
         }
         Ok(())
     }
 
-    /// The ids of this node and its vote must not be guessed. Only the recovery of a node says what an operator can do.
+    /// The ids of this node must not be guessed. Only the recovery of a node says what an operator can do.
     fn refuse_to_guess(&self, file: FileName, TextError { at, reason }: TextError) -> Refused {
-        let (words, advice) = match file {
-            _ if self.search.is_none() => return RecoveryError { file, at, reason }.into(),
-            FileName::QuorumState => (
-                format!(
-                    "Delete {file}: the node then keeps its records, and votes only when it cannot vote twice in an epoch"
-                ),
-                vec![Advice::Delete(file)],
-            ),
-            _ => (
-                format!(
-                    "Put {file} back. If it is lost, and the other voters have a leader, {COPY_FROM_VOTER}. The only voter keeps \
-                     its records if you delete the file, run `storage format --no-initial-controllers`, and then `storage allow-vote`"
-                ),
-                vec![Advice::PutBack, Advice::CopyFromVoter],
-            ),
-        };
-        RecoveryError { file, at, reason: format!("{reason}. {words}") }.advising(advice)
+        if self.search.is_none() {
+            return RecoveryError { file, at, reason }.into();
+        }
+        let reason = format!(
+            "{reason}. Put {file} back. If it is lost, and the quorum has other voters, set cluster.id in the properties: the node \
+             then writes the file again. The only voter keeps its records if you delete the file, run `storage format \
+             --no-initial-controllers`, and then `storage allow-vote`"
+        );
+        RecoveryError { file, at, reason }.advising([Advice::PutBack])
     }
 
     /// The node must not append to the log of another topic. (Kafka: `InconsistentTopicIdException`.) An unreadable
@@ -455,6 +461,7 @@ impl Recovery {
         let own_end = self.newest_snapshot().filter(|newest| newest.state.is_some()).map(|newest| newest.id.end);
         let checkpoint = self.texts.checkpoint.as_ref().filter(|epochs| epochs.epoch_at(self.scan.start()).is_some());
         let own_end = own_end.filter(|_| self.texts.synced != Synced::Unknown);
+        let own_end = own_end.map(|end| self.reads_from.map_or(end, |from| end.min(from + 1)));
         if let (Phase::Skip(skip), Some(search), Some(end), Some(epochs)) =
             (&mut self.phase, &mut self.search, own_end, checkpoint)
         {
@@ -476,7 +483,12 @@ impl Recovery {
         }
         self.judge_damage_without_point();
         self.note_voters();
-        if self.begins_survey() || self.scans_again() {
+        if self.begins_survey() {
+            return Ok(None);
+        }
+        self.check_bootstrap()?;
+        self.check_holes()?;
+        if self.scans_again() {
             return Ok(None);
         }
         self.judge()?;

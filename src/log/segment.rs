@@ -21,7 +21,7 @@ use std::ops::Range;
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use crate::ids::Offset;
-use crate::log::{FileName, FileRange};
+use crate::log::{Cursor, FileName, FileRange};
 use crate::record::{HEADER_BYTES, RecordBatch};
 
 /// A file of batches, from its base offset on.
@@ -190,6 +190,15 @@ impl Segment {
             false => self.places.partition_point(|place| u64::from(place.position) <= limit) - 1,
         };
         (at, position_of(fitting.max(first + 1)) - at)
+    }
+
+    /// The nearest known place at or before the batch that contains `offset`.
+    pub fn cursor_before(&self, offset: Offset) -> Cursor {
+        let above = self.places.partition_point(|place| self.base + u64::from(place.offset) <= offset);
+        match above.checked_sub(1).map(|index| self.places[index]) {
+            Some(place) => Cursor::new(self.base, place.position.into(), self.base + u64::from(place.offset)),
+            None => Cursor::start_of(self.base),
+        }
     }
 
     /// As [`Segment::locate`], by the content of the `.index` file. The range may have some kilobytes more at both ends.

@@ -25,7 +25,7 @@
 //! | `append 1 batches=3 records=1` | a client appends through this node; a record has 100 bytes |
 //! | `wait 500` | this many milliseconds pass |
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
-//! | `flip 3 FILE BYTE`, `remove 3 FILE` | damages a file of the partition |
+//! | `flip 3 FILE BYTE`, `cut 3 FILE LENGTH`, `remove 3 FILE` | damages a file of the partition |
 //! | `lower_point 3` | the node's recovery point is 0, as after an install that a kill has ended |
 //! | `connections 3` | the number of the node's attempts to connect to each port, since the last such command |
 //! | `trace 3` | shows the node's file operations from here on |
@@ -52,12 +52,14 @@ use crate::log::{Aside, Cleanup, FileName, SnapshotSettings};
 use crate::node::cluster_tests::disk::{Directory, directory_id};
 use crate::node::cluster_tests::network::Network;
 use crate::node::node::kafka::KafkaWrites;
+use crate::node::repair::standstill::Standstill;
 use crate::node::settings::VoterSource;
-use crate::node::start::{Decision, Refusal, StartSettings};
-use crate::node::{Config, Node};
+use crate::node::start::{AtHole, Decision, Refusal, StartSettings};
+use crate::node::{Config, Input, Node};
 use crate::plant::{Plant, Plants};
 use crate::raft::{self, KRAFT_VERSIONS, Voter, VoterSet, VoterSettings};
 use crate::record::VoterRecord;
+use crate::time::Instant;
 
 #[test]
 fn scripts() {
@@ -88,11 +90,22 @@ struct Host {
     voters: VoterSettings,
     /// All keys that it has had, the first one first.
     keys: Vec<ReplicaKey>,
-    /// Whether its next start goes on with the valid records, as in `storage allow-vote`.
-    is_loss_accepted: bool,
+    /// The way in which its next start treats a hole.
+    at_hole: AtHole,
+    standstill: Option<Standstill>,
 }
 
 impl Host {
+    /// A machine whose node has not started.
+    fn new(config: Config, directory: Directory, keys: Vec<ReplicaKey>, port: u16) -> Host {
+        let (ports, voters, at_hole) = (vec![port], VoterSettings::default(), AtHole::default());
+        Host { config, directory, node: None, ports, voters, keys, at_hole, standstill: None }
+    }
+
+    fn deadline(&self) -> Option<Instant> {
+        self.node.as_ref().map_or_else(|| self.standstill.as_ref()?.deadline(), Node::deadline)
+    }
+
     fn settings(&self) -> StartSettings {
         let mut config = self.config.clone();
         config.raft.listeners.clone_from(&config.advertised);
@@ -113,15 +126,9 @@ impl Host {
             names_cluster: true,
             directory_id: None,
             is_staggered: false,
-            is_loss_accepted: self.is_loss_accepted,
+            at_hole: self.at_hole,
         }
     }
-}
-
-/// The result of a start.
-struct Started {
-    aside: Vec<Aside>,
-    has_lost_records: bool,
 }
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
@@ -225,6 +232,7 @@ impl Stage {
             "connections" => writeln!(self.shown, "n{id} {}", self.network.take_attempts(id))?,
             "files" => writeln!(self.shown, "n{id} {}", directory.files())?,
             "flip" => directory.flip(file(args)?, args.next_pos().ok_or("which byte?")?.parse()?),
+            "cut" => directory.cut(file(args)?, args.next_pos().ok_or("which length?")?.parse()?),
             "remove" => directory.remove(file(args)?),
             "lower_point" => directory.replace(FileName::RecoveryPoint, b"0\n1\n__cluster_metadata 0 0\n"),
             "trace" => directory.begin_trace(),
@@ -277,10 +285,7 @@ impl Stage {
             directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
             directory.format((quorum != "asking").then_some(0));
             let (config, keys) = (Config::new(raft), vec![record(id).key()]);
-            let (ports, voters) = (vec![id as u16], VoterSettings::default());
-            stage
-                .hosts
-                .insert(id, Host { config, directory, node: None, ports, voters, keys, is_loss_accepted: false });
+            stage.hosts.insert(id, Host::new(config, directory, keys, id as u16));
         }
         (1..=nodes).for_each(|id| drop(stage.start(id).expect("a new directory")));
         stage.wait(Duration::from_secs(1));
@@ -288,22 +293,51 @@ impl Stage {
         stage
     }
 
-    /// Starts a node, and returns the repairs that it has made.
-    fn start(&mut self, id: u32) -> Result<Started, Refusal> {
+    /// Starts a node, and returns the files that it has set aside. After a refusal with a hole, the node stands still.
+    fn start(&mut self, id: u32) -> Result<Vec<Aside>, Refusal> {
         let (host, now) = (self.hosts.get_mut(&id).expect("a node"), self.network.clock());
-        let mut lines = String::new();
-        let decided = host.directory.start(&host.settings(), now.wall, &mut lines);
-        host.is_loss_accepted = false;
+        let (settings, mut lines) = (host.settings(), String::new());
+        let decided = host.directory.start(&settings, now.wall, &mut lines);
+        host.at_hole = AtHole::default();
         self.shown.extend(lines.lines().map(|line| format!("n{id} {line}\n")));
+        if let Some(hole) = decided.as_ref().err().and_then(Refusal::hole).cloned() {
+            match &mut host.standstill {
+                Some(standstill) => standstill.resume(hole, &mut host.directory),
+                None => host.standstill = Some(Standstill::new(settings, hole, 1, &mut host.directory)),
+            }
+            self.network.inputs.push_back((id, Input::Tick));
+        } else if host.standstill.take().is_some() {
+            self.network.forget(id);
+        }
         let (Decision { repairs, ready }, mut out) = (decided?, Vec::new());
-        let has_lost_records = ready.recovered.recovering.is_some();
         host.node = Some(ready.into_node(now, &mut out));
         self.carry_out(id, out);
-        Ok(Started { aside: repairs.aside, has_lost_records })
+        Ok(repairs.aside)
+    }
+
+    /// Gives a node that stands still an input, and carries out all that follows.
+    fn step_standstill(&mut self, id: u32, input: Input) {
+        let (host, now, mut out) =
+            (self.hosts.get_mut(&id).expect("a node"), self.network.clock().monotonic, Vec::new());
+        let Host { standstill: Some(standstill), directory, .. } = host else { return };
+        standstill.handle(now, input, directory, &mut out);
+        let mut operations = standstill.take_operations();
+        while !operations.is_empty() {
+            let lines = operations.into_iter().flat_map(|op| directory.carry_out(op));
+            self.shown.extend(lines.map(|line| format!("n{id} {line}\n")));
+            standstill.on_written(now, directory, &mut out);
+            operations = standstill.take_operations();
+        }
+        let next_start = standstill.next_start();
+        host.at_hole = next_start.unwrap_or_default();
+        self.carry_out(id, out);
+        if next_start.is_some() {
+            drop(self.start(id));
+        }
     }
 
     fn kill(&mut self, id: u32) {
-        self.hosts.entry(id).and_modify(|host| host.node = None);
+        self.hosts.entry(id).and_modify(|host| (host.node, host.standstill) = (None, None));
         self.network.disconnect(id);
     }
 

@@ -11,6 +11,7 @@
 //! |---|---|
 //! | [`node`], `output` | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`](output::Output)s |
 //! | `start/` | from a directory to a node: formatting, recovery, and the refusals |
+//! | `repair/` | fetches damaged batches from peers, and gives them theirs |
 //! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
 //! | `backlog` | the bytes of the requests and responses that wait in the node |
@@ -31,6 +32,7 @@ pub(crate) mod metrics;
 pub(crate) mod node;
 pub(crate) mod output;
 pub(crate) mod peer;
+pub(crate) mod repair;
 pub(crate) mod serve;
 pub(crate) mod settings;
 pub(crate) mod start;

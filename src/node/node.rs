@@ -12,6 +12,7 @@ mod loads;
 mod maintenance;
 mod memory;
 mod plants;
+mod repairs;
 mod snapshots;
 mod voters;
 
@@ -21,7 +22,7 @@ use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
-use crate::log::{DiskSeq, FileOp, Layout, QueuedOp, Recovered};
+use crate::log::{DiskOp, DiskSeq, FileOp, Layout, QueuedOp, Recovered};
 use crate::node::applied::{AppliedState, print_values};
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
@@ -29,6 +30,7 @@ use crate::node::metrics::Metrics;
 use crate::node::node::kafka::KafkaGuard;
 use crate::node::node::loads::Loads;
 use crate::node::node::plants::plant_bugs;
+use crate::node::node::repairs::Repairs;
 use crate::node::node::voters::SentChanges;
 use crate::node::output::{Output, note_snapshot};
 use crate::node::peer::duplicate_ids::DuplicateIds;
@@ -68,6 +70,7 @@ pub struct Node {
     duplicate_ids: DuplicateIds,
     kafka: KafkaGuard,
     loads: Loads,
+    repairs: Repairs,
     sent_changes: SentChanges,
     /// The report that the replica owed at the last step, and its `kraft.version`.
     standing: Option<Standing>,
@@ -134,6 +137,7 @@ impl Node {
             duplicate_ids: DuplicateIds::default(),
             kafka: KafkaGuard::default(),
             loads: Loads::default(),
+            repairs: Repairs::default(),
             sent_changes: SentChanges::default(),
             standing: None,
             planted_snapshot: None,
@@ -162,12 +166,12 @@ impl Node {
             }
             Input::Closed { connection } if connection.is_outbound() => {
                 let outcome = self.peers.on_lost(connection);
-                self.receive(now, outcome);
+                self.receive(now, outcome, out);
             }
             Input::Closed { .. } if self.config.raft.plants.contains(Plant::ClosedConnectionsKept) => {}
             Input::Closed { connection } => self.inbound.forget(connection),
             Input::DiskDone { seq } => self.inbox.push_back(step::Input::DiskDone { seq }),
-            Input::Loaded { load, bytes } => self.on_loaded(load, bytes, out),
+            Input::Loaded { load, bytes } => self.on_loaded(now, load, bytes, out),
             Input::Tick => self.inbox.push_back(step::Input::Tick),
             Input::Resign => self.inbox.push_back(step::Input::Resign),
             Input::Shutdown { deadline } => self.inbox.push_back(step::Input::Shutdown { deadline }),
@@ -180,6 +184,7 @@ impl Node {
         if self.inbound.is_serving() && !self.is_stopped {
             self.exchange_listeners(now, out);
             self.exchange_changes(now, out);
+            self.poll_repairs(now, out);
             self.peers.close_unused(|call| self.replica.awaits(call), out);
         }
     }
@@ -191,6 +196,7 @@ impl Node {
             self.inbound.deadline(),
             self.listeners.deadline(),
             self.sent_changes.deadline(),
+            self.repairs.deadline().filter(|_| self.inbound.is_serving()),
         ])
     }
 
@@ -250,7 +256,7 @@ impl Node {
         let replica = &self.replica;
         self.peers.forget_unsent(|call| replica.awaits(call));
         let outcome = self.peers.receive(connection, frame, decoded, &self.names, out);
-        self.receive(now, outcome);
+        self.receive(now, outcome, out);
     }
 
     /// Handles a request of a client or a peer. A malformed or unsupported request closes its connection. Only the
@@ -292,6 +298,7 @@ impl Node {
                 self.on_voter_update(now, caller, frame, reply, out)
             }
             Ok(Handled::Reply(reply)) => self.reply(caller, reply, out),
+            Ok(Handled::Copy(request)) => self.on_copy_request(caller, request, out),
             // The voter has given that request up. If not, it sends it again on a new connection.
             Ok(Handled::Learned(_, voter, _)) if !self.listeners.takes_report(voter, connection) => {
                 self.inbound.close(connection, out);
@@ -328,7 +335,7 @@ impl Node {
                 let waits = self.config.raft.plants.contains(Plant::VotersWaitWithClients);
                 if is_voter && !waits { RequestSource::Voter } else { RequestSource::Stranger }
             }
-            Ok(Handled::Learned(..)) => RequestSource::Voter,
+            Ok(Handled::Learned(..) | Handled::Copy(_)) => RequestSource::Voter,
             _ if api == Api::ApiVersions => RequestSource::Anybody,
             _ => RequestSource::Stranger,
         }
@@ -364,15 +371,16 @@ impl Node {
     /// Sends a request to another node. It may fail at once.
     fn send(&mut self, now: Now, to: Destination, body: Body, out: &mut Vec<Output>) {
         let outcome = self.peers.request(to, body, &self.names, out);
-        self.receive(now, outcome);
+        self.receive(now, outcome, out);
     }
 
-    fn receive(&mut self, now: Now, outcome: Option<PeerResponse>) {
+    fn receive(&mut self, now: Now, outcome: Option<PeerResponse>, out: &mut Vec<Output>) {
         let Some(outcome) = outcome else { return };
         match outcome {
             PeerResponse::Replica(call, body) => self.inbox.push_back(step::Input::Response { call, body }),
             PeerResponse::Snapshot(call, body) => self.inbox.push_back(step::Input::SnapshotChunk { call, body }),
             PeerResponse::Probed(call, body) => self.inbox.push_back(step::Input::Probed { call, body }),
+            PeerResponse::Copy(response) => self.on_copy(now, response.as_ref().as_ref().ok(), out),
             PeerResponse::Changed(answer) => self.sent_changes.answer = Some(answer),
             PeerResponse::Listeners(answer) => {
                 self.listeners.on_answer(now.monotonic, answer, &self.config, &self.replica.published());
@@ -428,6 +436,9 @@ impl Node {
             Effect::AnswerFetchSnapshot { ticket, body } => self.on_chunk(ticket, body, out),
             Effect::AnswerChange { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
             Effect::Disk { seq, op } => {
+                if matches!(op, DiskOp::Truncate { .. }) {
+                    self.repairs.forget();
+                }
                 self.layout.plan(seq, op, &mut self.file_ops);
                 if !self.config.raft.plants.is_empty() {
                     plant_bugs(&mut self.file_ops, self.config.raft.plants);
@@ -501,6 +512,7 @@ impl Node {
         }
         match api::answer(&self.context(now, caller), self.next_ticket, response, body) {
             Handled::Reply(reply) => self.reply(caller, reply, out),
+            Handled::Copy(_) => unreachable!("the replica answers no request for a copy"),
             Handled::Learned(reply, voter, listeners) => {
                 self.listeners.learn(voter, listeners);
                 self.reply(caller, reply, out);

@@ -5,6 +5,7 @@
 
 use crate::ids::{Endpoint, Offset, ReplicaId};
 use crate::log::{FileOp, FileRange, LoadId, QueuedOp};
+use crate::node::repair::wait::Wait;
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::{Conflict, Note, SnapshotNote, VoterNote};
 use crate::record::RecordBatch;
@@ -39,6 +40,8 @@ pub enum Output {
     Complaint { about: &'static str, line: String },
     /// A warning for the operator, which the node gives once.
     Warning(String),
+    /// No peer has given the damaged records. The node repeats this every ten seconds.
+    Waits(Box<Wait>),
     /// The replica cannot go on with another node. The same conflict may come with each of that node's requests.
     Conflict(Conflict),
     /// An event about roles, votes or the log, for the trace.
@@ -60,6 +63,8 @@ pub enum Purpose {
     Bootstrap,
     /// One request that asks which replica answers there.
     Probe,
+    /// Requests for the copy of a damaged batch.
+    Repair,
 }
 
 /// Adds a note after the other notes about snapshots.

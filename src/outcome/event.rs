@@ -26,7 +26,7 @@ const ABOUT_SNAPSHOTS: [&str; 7] = [
 ];
 
 /// The same for voters.
-const ABOUT_VOTERS: [&str; 17] = [
+const ABOUT_VOTERS: [&str; 16] = [
     "answered_epoch_ignored",
     "change_before_own_commit",
     "change_not_committed",
@@ -36,7 +36,6 @@ const ABOUT_VOTERS: [&str; 17] = [
     "commit_not_acknowledged",
     "committed_on_minority",
     "committed_on_minority_in_the_end",
-    "damaged_leader_stays",
     "joint_change_stays",
     "old_address_stays",
     "quorum_state_not_static",

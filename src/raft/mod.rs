@@ -97,7 +97,7 @@
 //! | R24: a key that may have forgotten promises is never used again | `recovering.rs` |
 //! | R25: a leader records an address only if that voter answers there | `probes.rs`, `role/leader/updates.rs` |
 //! | R26: a replica also looks for voters at other addresses than the recorded ones | `routes.rs`, `role/search.rs` |
-//! | R27: a replica removes no record because of damage, and rebuilds the files that follow from its records | `verification.rs` |
+//! | R27: a node repairs a damaged batch in place from any peer, and rebuilds the files that follow from its records | `verification.rs`; `node/repair/` |
 //! | R28: two logs that began apart are never taken for one | `identity.rs` |
 //! | R29: a follower truncates no record that it has stored as committed, and stops instead | `role/follower.rs`, `recovery_point.rs` |
 //!
@@ -223,7 +223,7 @@ pub use message::{
 };
 pub use note::{Note, SnapshotNote, VoterNote};
 pub use replica::Replica;
-pub use step::{Effect, Input, Piece};
+pub use step::{Effect, Input, Piece, RepairStep};
 pub use view::{Progress, Published, RoleKind, View};
 pub use voters::{KRAFT_VERSIONS, Voter, VoterSet};
 

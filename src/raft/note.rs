@@ -69,8 +69,10 @@ pub enum SnapshotNote {
     Cleaned { start: Offset },
     /// The follower refuses an offered snapshot, because it would remove records and cleaning is off.
     KeepsLog { id: SnapshotId },
-    /// The record at this offset is damaged, or the disk does not return it. The next start repairs the log (R27).
+    /// The record at this offset is damaged, or the disk does not return it. The node fetches it from a peer (R27).
     Damaged { from: Offset },
+    /// The segment with this base offset was damaged, and is intact again.
+    Repaired { base: Offset },
     /// The newest snapshot is damaged. The replica takes a new one, unless the snapshot is Kafka's.
     DamagedSnapshot { id: SnapshotId, is_kafkas: bool },
     /// An index file of the segment with this base offset did not fit its records. The replica writes both files again.

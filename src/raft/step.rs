@@ -8,7 +8,8 @@ use crate::ids::{Epoch, Offset};
 use crate::log::snapshot::Snapshot;
 use crate::log::verification::Verified;
 use crate::log::{
-    Cleaning, DiskOp, DiskSeq, Gone, LoadId, LogIdentity, MetaProperties, OwnProperties, SnapshotId, SnapshotOp, Stored,
+    Cleaning, DiskOp, DiskSeq, Gone, LoadId, LogIdentity, MetaProperties, OwnProperties, Patch, SnapshotId, SnapshotOp,
+    Stored,
 };
 use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, VoterChange};
 use crate::raft::{
@@ -48,6 +49,8 @@ pub enum Input {
     Loaded { load: LoadId, bytes: Result<Bytes, Gone> },
     /// The end of an [`Effect::Verify`], with the result if the whole segment is verified.
     Verified { load: LoadId, result: Option<Box<Verified>> },
+    /// A step of the repair that the node carries out beside the replica.
+    Repair(Box<RepairStep>),
     /// The content of the file that [`Effect::TakeSnapshot`] has asked for.
     SnapshotTaken { id: SnapshotId, bytes: Bytes },
     /// The driver's choice after each [`Effect::MayClean`]; `None` if all files stay.
@@ -114,6 +117,22 @@ pub enum Piece {
     First { from: Offset, flushed: Offset },
     /// The part after the last piece.
     Next,
+}
+
+/// The part of a repair that concerns the replica (R27).
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum RepairStep {
+    /// Write these batches over a hole.
+    Write(Patch),
+    /// The segment with this base offset has no further hole.
+    Finished { segment: Offset },
+    /// A read for a damaged peer has met a hole at this offset.
+    Unreadable { from: Offset },
+    /// A damaged peer begins to fetch the newest snapshot.
+    SnapshotRequested,
+    /// The peers give their batches only as leaders.
+    HandOver,
 }
 
 impl Effect {

@@ -7,10 +7,9 @@
 //! |---|---|
 //! | an index file | writes both index files again |
 //! | its own newest snapshot | takes a new snapshot |
-//! | a record, or Kafka's snapshot | notes the damage, and makes the next recovery read that segment; a leader hands over |
+//! | a record, or Kafka's snapshot | notes the damage, which `node::repair` repairs from a peer |
 //!
-//! Only a start repairs the log (R11), because the replica then stops voting. If replicas restarted by themselves, two damaged
-//! voters of three would end a quorum that still commits.
+//! A replica with a damaged record goes on voting and leading: all that Raft needs of the record is in memory.
 
 pub(super) mod state;
 
@@ -26,7 +25,7 @@ use crate::plant::Plant;
 use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
 use crate::raft::snapshots::saving;
-use crate::raft::step::{Effect, Piece};
+use crate::raft::step::{Effect, Piece, RepairStep};
 use crate::raft::verification::state::Task;
 
 /// Writes rebuilt indexes, and begins the next read when it is due.
@@ -35,6 +34,7 @@ pub(super) fn poll(ctx: &mut Context) {
     ctx.verification.damaged.retain(|base, _| *base >= start);
     ctx.verification.unread.start = ctx.verification.unread.start.max(start);
     try_write_indexes(ctx);
+    try_check_repaired(ctx);
     if ctx.verification.load.is_some() || ctx.verification.rebuilt.is_some() {
         return;
     }
@@ -119,21 +119,48 @@ pub(super) fn on_verified(ctx: &mut Context, verified: Option<Verified>) {
     }
     let base = offsets.start;
     match found {
-        SegmentState::Damaged { from } => {
+        SegmentState::Damaged(cursor) => {
             if ctx.verification.damaged.insert(base, offsets.end).is_none() {
-                ctx.snapshot_disk(SnapshotOp::Distrust(base));
-                ctx.note_snapshot(SnapshotNote::Damaged { from });
+                ctx.note_snapshot(SnapshotNote::Damaged { from: cursor.offset });
             }
+            return;
         }
-        SegmentState::WrongIndexes(files) => {
-            ctx.verification.damaged.remove(&base);
-            ctx.verification.rebuilt = Some(files);
+        SegmentState::WrongIndexes(files) => ctx.verification.rebuilt = Some(files),
+        SegmentState::Intact => {}
+    }
+    if ctx.verification.damaged.remove(&base).is_some() {
+        ctx.note_snapshot(SnapshotNote::Repaired { base });
+    }
+    ctx.apply();
+}
+
+/// Handles a step of the node's repair.
+pub(super) fn on_repair(ctx: &mut Context, step: RepairStep) {
+    if ctx.shutdown.is_closing() || ctx.snapshots.is_installing() {
+        return;
+    }
+    match step {
+        RepairStep::Write(patch) => {
+            let is_in_log = ctx.log.start() <= patch.place.segment && patch.end().offset <= ctx.log.flushed();
+            assert!(is_in_log, "a repair overwrites only durable batches of the log");
+            ctx.verification.written = ctx.snapshot_disk(SnapshotOp::Repair(Box::new(patch)));
         }
-        // An operator may have put the file back.
-        SegmentState::Intact => {
-            ctx.verification.damaged.remove(&base);
-            ctx.apply();
-        }
+        RepairStep::Finished { segment } => drop(ctx.verification.repaired.insert(segment)),
+        RepairStep::Unreadable { from } => on_unreadable(ctx, from),
+        RepairStep::SnapshotRequested => on_snapshot_requested(ctx),
+        RepairStep::HandOver => ctx.verification.hands_over = true,
+    }
+}
+
+/// Verifies a repaired segment again, once the repair is on the disk.
+fn try_check_repaired(ctx: &mut Context) {
+    let state = &mut ctx.verification;
+    let is_free = state.suspect.is_none() && !matches!(state.task, Some(Task::Suspect));
+    if is_free
+        && state.written <= ctx.disk_done
+        && let Some(segment) = state.repaired.pop_first()
+    {
+        (state.suspect, state.due) = (Some(segment), None);
     }
 }
 
@@ -189,20 +216,23 @@ pub(super) fn forget_from(ctx: &mut Context, end: Offset) {
     (state.task, state.load, state.rebuilt, state.due) = (None, None, None, None);
     state.unread.end = state.unread.end.min(end);
     state.damaged.retain(|base, _| *base < end);
+    // The hole of a segment may lie in the records that are gone.
+    state.repaired.extend(state.damaged.keys());
 }
 
-/// Whether a leader must hand over as soon as another voter can lead.
+/// Whether a leader must hand over as soon as another voter can lead. Kafka and earlier releases give batches only as leaders.
 pub(super) fn must_hand_over(ctx: &Context) -> bool {
-    let state = &ctx.verification;
-    let has_damage = !state.damaged.is_empty() || state.damaged_snapshot.is_some() && ctx.snapshots.is_kafkas;
-    has_damage && state.next_handover <= ctx.instant() && !ctx.plants().contains(Plant::DamagedLeaderStays)
+    ctx.verification.hands_over && (!ctx.verification.damaged.is_empty() || has_damaged_snapshot_of_kafka(ctx))
 }
 
-/// If all voters are damaged, each hands over to the next. So the pause after a handover doubles.
+/// A leader hands over only once, because the next one may be damaged, too.
 pub(super) fn on_handover(ctx: &mut Context) {
-    let factor = FIRST_PAUSE_TIMEOUTS << ctx.verification.handovers.min(DOUBLINGS_MAX);
-    ctx.verification.next_handover = ctx.instant() + ctx.fetch_timeout() * factor;
-    ctx.verification.handovers += 1;
+    ctx.verification.hands_over = false;
+}
+
+/// Whether the newest snapshot is damaged, and the replica cannot take another one.
+pub(super) fn has_damaged_snapshot_of_kafka(ctx: &Context) -> bool {
+    ctx.snapshots.is_kafkas && ctx.verification.damaged_snapshot.is_some_and(|id| Some(id) == ctx.snapshots.newest())
 }
 
 /// Whether a new snapshot must replace the newest one. Returns true once for each finding.
@@ -219,9 +249,3 @@ fn clean_below(ctx: &mut Context, start: Offset) {
         saving::on_clean(ctx, Some(Cleaning { start, oldest }));
     }
 }
-
-/// The pause after the first handover, in fetch timeouts.
-const FIRST_PAUSE_TIMEOUTS: u32 = 4;
-
-/// With Kafka's fetch timeout, the longest pause is 34 minutes.
-const DOUBLINGS_MAX: u32 = 8;

@@ -20,6 +20,7 @@ use mio::Waker;
 use crate::ids::{Endpoint, Offset};
 use crate::node::Node;
 use crate::node::metrics::Histogram;
+use crate::node::repair::wait::Wait;
 use crate::node::vote_right::why_no_vote;
 use crate::raft::view::{Progress, RoleKind, VoteRight};
 use crate::server::clock::Clock;
@@ -92,12 +93,29 @@ impl Watchers {
 
     /// Answers the requests that have arrived.
     pub(in crate::server) fn answer(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor) {
+        self.answer_with(|about| match about {
+            About::Metrics => ("200 OK", watched.metrics(snapshots)),
+            About::Health => watched.health(snapshots),
+        });
+    }
+
+    /// The same for a node that stands still in its start.
+    pub(in crate::server) fn answer_while_waiting(&self, wait: &Wait) {
+        self.answer_with(|about| match about {
+            About::Metrics => {
+                let mut page = Page::default();
+                page.may_vote(false);
+                page.repair(Some(wait));
+                ("200 OK", page.text)
+            }
+            About::Health => ("503 Service Unavailable", format!("not ready: the log is damaged\n{wait}\n")),
+        });
+    }
+
+    fn answer_with(&self, answer_to: impl Fn(About) -> Answer) {
         for Question { about, answer } in self.questions.try_iter() {
             // The receiver is gone if the request timed out.
-            let _ = answer.send(match about {
-                About::Metrics => ("200 OK", watched.metrics(snapshots)),
-                About::Health => watched.health(snapshots),
-            });
+            let _ = answer.send(answer_to(about));
         }
     }
 }
@@ -191,8 +209,12 @@ impl Watched<'_> {
         let why = why.or_else(|| snapshots.obstacle(replica.view().log_end));
         let misplaced = |recorded| format!("The voters have this node at {recorded}, which it does not advertise");
         let why = why.or_else(|| replica.other_recorded_address().map(misplaced));
+        // The only voter stays ready, because no other node could serve its clients.
+        let wait = self.node.repair_wait().map(|wait| wait.to_string());
+        let why = why.or_else(|| wait.clone().filter(|_| replica.voters().len() > 1));
+        let remark = wait.map(|wait| wait + "\n").unwrap_or_default();
         match why.or_else(|| is_behind.then(|| "This node still copies the log".to_owned())) {
-            None if has_leader => ("200 OK", format!("ready: {state}\n")),
+            None if has_leader => ("200 OK", format!("ready: {state}\n{remark}")),
             None => ("503 Service Unavailable", format!("not ready: {state}\n")),
             Some(why) => ("503 Service Unavailable", format!("not ready: {state}\n{why}\n")),
         }
@@ -204,6 +226,7 @@ impl Watched<'_> {
         self.followers(&mut page);
         self.votes(&mut page);
         self.snapshots(snapshots, &mut page);
+        page.repair(self.node.repair_wait().as_ref());
         page.family("kraftbed_connections", "gauge", "Connections that stand or are being made");
         page.sample("kraftbed_connections", &[], self.connections);
         self.histograms(&mut page);
@@ -275,8 +298,7 @@ impl Watched<'_> {
 
     fn votes(&self, page: &mut Page) {
         let right = self.node.replica().vote_right();
-        page.family("kraftbed_may_vote", "gauge", "1 for a voter that votes, 0 for one that waits, and for observers");
-        page.sample("kraftbed_may_vote", &[], u8::from(right == VoteRight::Voter));
+        page.may_vote(right == VoteRight::Voter);
         page.family("kraftbed_withholds_vote", "gauge", "1 for a voter that does not vote yet; /healthz says why");
         page.sample("kraftbed_withholds_vote", &[], u8::from(!matches!(right, VoteRight::Voter | VoteRight::Observer)));
         page.family("kraftbed_vote_waits_for", "gauge", "1 for a voter that must answer before this one votes");
@@ -331,6 +353,34 @@ impl Page {
             let _ = write!(self.text, "{}{label}=\"{content}\"", if index == 0 { '{' } else { ',' });
         }
         let _ = writeln!(self.text, "{} {value}", if labels.is_empty() { "" } else { "}" });
+    }
+
+    fn may_vote(&mut self, may_vote: bool) {
+        self.family("kraftbed_may_vote", "gauge", "1 for a voter that votes, 0 for one that waits, and for observers");
+        self.sample("kraftbed_may_vote", &[], u8::from(may_vote));
+    }
+
+    fn repair(&mut self, wait: Option<&Wait>) {
+        let (start, end) = wait.map_or((-1, -1), |wait| (wait.offsets.start.as_i64(), wait.offsets.end.as_i64()));
+        for (name, help, value) in [
+            (
+                "kraftbed_repair_start_offset",
+                "First damaged record that no other node has given, -1 without one",
+                start,
+            ),
+            ("kraftbed_repair_end_offset", "End of the records that may be damaged with it, -1 without one", end),
+        ] {
+            self.family(name, "gauge", help);
+            self.sample(name, &[], value);
+        }
+        self.family(
+            "kraftbed_repair_asked",
+            "gauge",
+            "1 for a node that was asked for these records, with its last reply",
+        );
+        for (peer, reply) in wait.iter().flat_map(|wait| &wait.asked) {
+            self.sample("kraftbed_repair_asked", &[("peer", peer), ("reply", &reply.name())], 1);
+        }
     }
 
     fn histogram(&mut self, name: &str, help: &str, histogram: &Histogram) {

@@ -15,6 +15,7 @@
 //! | part | job |
 //! |---|---|
 //! | [`run`] | the loop, and `serve`: from a properties file to exit |
+//! | `process` | the ports, signals and metrics, which outlive a start of the node; the standstill of a damaged node |
 //! | `config_file`, `providers` | reads the properties of a node; replaces variables such as `${env:NAME}` in properties |
 //! | `net/`, `limits` | sockets, host names, and the limits of connections and of their memory |
 //! | `data/` | the data directory: the system calls of a start, reads and file operations, and `storage allow-vote` |
@@ -38,6 +39,7 @@ mod limits;
 pub(crate) mod load;
 pub(crate) mod metrics;
 pub(crate) mod net;
+pub(crate) mod process;
 mod providers;
 pub(crate) mod run;
 pub(crate) mod signals;

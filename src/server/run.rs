@@ -8,20 +8,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use crate::ids::{DirectoryId, Endpoint, Listener};
+use crate::ids::{DirectoryId, Endpoint, Offset};
 use crate::log::{DiskSeq, Gone};
 use crate::node::output::Output;
 use crate::node::settings::ServerConfig;
+use crate::node::start::{AtHole, StartSettings};
 use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
 use crate::raft::{Conflict, Voter, VoterNote, VoterSet};
 use crate::server::bootstrap_monitor::BootstrapMonitor;
-use crate::server::clock::Clock;
 use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
@@ -29,15 +27,14 @@ use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
 use crate::server::data::marks::{Mark, Marks};
 use crate::server::data::reader::Reader;
-use crate::server::data::start::{StartError, start};
+use crate::server::data::start::{StartError, prepare};
 use crate::server::entropy;
 use crate::server::limits;
 use crate::server::load::myself::{Plan, SelfLoad};
-use crate::server::metrics::{Watched, Watchers};
-use crate::server::net::addresses::misleading_name;
-use crate::server::net::binding::{BindError, check_free};
-use crate::server::net::network::{Event, Network};
-use crate::server::signals::Signals;
+use crate::server::metrics::Watched;
+use crate::server::net::binding::BindError;
+use crate::server::net::network::Event;
+use crate::server::process::Process;
 use crate::server::snapshot_monitor::SnapshotMonitor;
 use crate::server::vote_right_monitor::VoteRightMonitor;
 use crate::server::voter_monitor::VoterMonitor;
@@ -64,16 +61,11 @@ pub struct Options {
 #[derive(Debug)]
 pub struct Server {
     node: Node,
-    network: Network,
+    process: Process,
     disk: Disk,
     reader: Reader,
-    clock: Clock,
-    console: Console,
-    signals: Signals,
-    watchers: Option<Watchers>,
     self_load: Option<SelfLoad>,
     bootstrap: BootstrapMonitor,
-    standing: VoteRightMonitor,
     snapshots: SnapshotMonitor,
     voters: VoterMonitor,
     /// The reason why the node has stopped by itself.
@@ -88,6 +80,8 @@ pub struct Server {
     /// Completed disk operations; reused by every turn.
     durable: Vec<DiskSeq>,
     life: ServerPhase,
+    /// Set while the node stops in order to start again, with the offset of the hole that this start must find.
+    restarts_for: Option<Offset>,
 }
 
 /// How far a server has come.
@@ -131,9 +125,7 @@ pub(crate) fn serve(
         for ignored in &settings.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
-        let mut server = Server::start(settings, options)?;
-        on_listening();
-        server.run(on_turn)
+        run_process(settings, options, on_listening, on_turn)
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));
@@ -145,57 +137,57 @@ pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Re
     config_file::read(file, overrides).map_err(|why| ServeError::Configuration(format!("{}: {why}", file.display())))
 }
 
+/// Locks the directory, and runs the node. A damaged node may ask for a new start.
+fn run_process(
+    mut config: ServerConfig,
+    options: &Options,
+    on_listening: impl FnOnce(),
+    mut on_turn: impl FnMut(&Node),
+) -> Result<(), ServeError> {
+    let console = Console::new(config.node.raft.id, Log(options.log_level));
+    limits::leave_descriptors_for_files(&mut config.node, &console);
+    let mut directory = DataDirectory::open(Path::new(&config.log_dir)).map_err(StartError::File)?;
+    console.log(Level::Info, "KafkaConfig", format_args!("The only topic is {}", config.node.topic));
+    let remedy = allow_vote::command_for_any_folder(&options.file, &options.overrides, directory.root());
+    let mut process = Process::new(&config, options.metrics.as_ref(), console, VoteRightMonitor::new(remedy))?;
+    let mut settings = prepare(config, options.directory_id, &mut directory, &process.console)?;
+    let mut on_listening = Some(on_listening);
+    let on_listening = &mut || on_listening.take().into_iter().for_each(|call| call());
+    loop {
+        let mut server = Server::start(process, settings.clone(), directory.twin(), options, on_listening)?;
+        server.run(&mut on_turn)?;
+        let Some(offset) = server.restarts_for else { return Ok(()) };
+        settings.at_hole = AtHole::StandStill { reads_from: Some(offset) };
+        process = server.process;
+    }
+}
+
 impl Server {
-    /// Locks the directory, recovers the node and listens.
-    fn start(mut config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
-        let clock = Clock::start();
-        let console = Console::new(config.node.raft.id, Log(options.log_level));
-        limits::leave_descriptors_for_files(&mut config.node, &console);
-        let node = &config.node;
-        let mut directory = DataDirectory::open(Path::new(&config.log_dir)).map_err(StartError::File)?;
-        let mut network = Network::new(limits::of_network(&config))?;
-        let mut signals = Signals::catch()?;
-        network.watch_signals(signals.source())?;
-        // A start may take minutes, because it looks up names and may read the whole log. It can be interrupted anywhere.
-        let is_starting = Arc::new(AtomicBool::new(true));
-        signals.end_at_once_while(&is_starting)?;
-        for endpoint in node.raft.bootstrap.iter().chain(endpoints(&node.raft.voters)) {
-            network.trust(endpoint, clock.monotonic());
-        }
-        let bootstrap = BootstrapMonitor::new(if node.raft.voters.is_empty() { &node.raft.bootstrap } else { &[] });
-        let prng = entropy::prng().map_err(ServeError::System)?;
-        let self_load = options.self_load.map(|plan| SelfLoad::new(plan, &config.node.topic, prng));
-        console.log(Level::Info, "KafkaConfig", format_args!("The only topic is {}", config.node.topic));
-        let marks = Marks::of(directory.root());
-        let remedy = allow_vote::command_for_any_folder(&options.file, &options.overrides, directory.root());
-        let mut outputs = Vec::new();
-        let watchers = options
-            .metrics
-            .as_ref()
-            .map(|at| Watchers::listen(at, network.waker()).map_err(|error| ServeError::Metrics(at.clone(), error)));
-        let watchers = watchers.transpose()?;
-        // Before recovery, because a second server on the same ports must not touch the files. After the metrics, because these may
-        // have taken one of the ports.
-        let (listeners, source) = (config.listeners.clone(), config.membership.source);
-        listeners.iter().try_for_each(check_free)?;
-        let node = start(config, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
-        is_starting.store(false, Ordering::SeqCst);
-        let reader = Reader::start(directory.root().to_owned(), network.waker())?;
-        let disk = Disk::start(directory, network.waker())?;
+    /// Recovers the node, and listens.
+    fn start(
+        mut process: Process,
+        settings: StartSettings,
+        mut directory: DataDirectory,
+        options: &Options,
+        on_listening: &mut dyn FnMut(),
+    ) -> Result<Server, ServeError> {
+        let (raft, prng) = (&settings.config.raft, entropy::prng()?);
+        let bootstrap = BootstrapMonitor::new(if raft.voters.is_empty() { &raft.bootstrap } else { &[] });
+        let self_load = options.self_load.map(|plan| SelfLoad::new(plan, &settings.config.topic, prng));
+        let (marks, voters, mut outputs) =
+            (Marks::of(directory.root()), VoterMonitor::new(settings.source), Vec::new());
+        let node = process.start_node(settings, &mut directory, on_listening, &mut outputs)?;
+        let reader = Reader::start(directory.root().to_owned(), process.network.waker())?;
+        let disk = Disk::start(directory, process.network.waker())?;
         let mut server = Server {
             node,
-            network,
+            process,
             disk,
             reader,
-            clock,
-            console,
-            signals,
-            watchers,
             self_load,
             bootstrap,
-            standing: VoteRightMonitor::new(remedy),
             snapshots: SnapshotMonitor::default(),
-            voters: VoterMonitor::new(source),
+            voters,
             failure: None,
             marks,
             outputs,
@@ -203,70 +195,76 @@ impl Server {
             unreachable: BTreeSet::new(),
             durable: Vec::new(),
             life: ServerPhase::Running,
+            restarts_for: None,
         };
         server.execute_outputs();
-        server.open_ports(&listeners)?;
-        server.console.log(Level::Info, "KafkaRaftServer", "started");
+        server.process.console.log(Level::Info, "KafkaRaftServer", "started");
         Ok(server)
     }
 
-    /// Listens, once the node has read its log. Scripts and load balancers take an open port for a node that can answer. (Kafka:
-    /// `Acceptor` in `SocketServer`.)
-    fn open_ports(&mut self, listeners: &[Listener]) -> Result<(), BindError> {
-        for (index, listener) in listeners.iter().enumerate() {
-            let addresses = self.network.listen(index, listener)?;
-            let what = format_args!("Awaiting connections on {}://{}", listener.name, listener.endpoint);
-            self.console.log(Level::Info, "SocketServer", what);
-            if let Some(what) = misleading_name(&listener.endpoint, &addresses) {
-                self.console.log(Level::Warn, "SocketServer", what);
-            }
+    /// Works until the node has stopped.
+    fn run(&mut self, on_turn: &mut impl FnMut(&Node)) -> Result<(), ServeError> {
+        while self.life != ServerPhase::Stopped {
+            self.turn(on_turn)?;
+        }
+        self.process.console.flush();
+        if let Some(why) = self.failure.take() {
+            return Err(ServeError::Configuration(why));
+        }
+        if self.restarts_for.is_none() {
+            self.process.console.log(Level::Info, "KafkaRaftServer", "shut down completed");
         }
         Ok(())
     }
 
-    /// Works until the node has stopped.
-    fn run(&mut self, mut on_turn: impl FnMut(&Node)) -> Result<(), ServeError> {
-        while self.life != ServerPhase::Stopped {
-            self.turn(&mut on_turn)?;
+    /// Only a start can give up damaged files.
+    fn restart_if_asked(&mut self) {
+        if let Some(offset) = self.node.take_next_start().filter(|_| self.life == ServerPhase::Running) {
+            let what = "The other nodes have removed the damaged records, so this node starts again, and begins its log where they do";
+            self.process.console.log(Level::Warn, "LogRecovery", what);
+            self.restarts_for = Some(offset);
+            self.begin_stop();
         }
-        self.console.flush();
-        if let Some(why) = self.failure.take() {
-            return Err(ServeError::Configuration(why));
-        }
-        self.console.log(Level::Info, "KafkaRaftServer", "shut down completed");
-        Ok(())
+    }
+
+    fn begin_stop(&mut self) {
+        self.life = ServerPhase::Stopping;
+        self.step(Input::Shutdown { deadline: self.process.clock.monotonic() + SHUTDOWN_WITHIN });
     }
 
     fn turn(&mut self, on_turn: &mut impl FnMut(&Node)) -> Result<(), ServeError> {
         self.work_self_load();
-        self.network.flush();
+        self.process.network.flush();
         self.work_disk()?;
-        self.network.flush();
-        self.console.flush();
+        self.process.network.flush();
+        self.process.console.flush();
         on_turn(&self.node);
-        self.network.wait(self.patience(), self.clock.monotonic())?;
-        while let Some(event) = self.network.next_event() {
+        self.process.network.wait(self.patience(), self.process.clock.monotonic())?;
+        while let Some(event) = self.process.network.next_event() {
             self.on_event(event)?;
         }
-        self.bootstrap.log(self.node.replica(), self.clock.monotonic(), &self.console);
-        for warning in self.network.hits().take_warnings() {
-            self.console.log(Level::Warn, "SocketServer", warning);
+        self.bootstrap.log(self.node.replica(), self.process.clock.monotonic(), &self.process.console);
+        for warning in self.process.network.hits().take_warnings() {
+            self.process.console.log(Level::Warn, "SocketServer", warning);
         }
-        if self.may_read_again() || self.node.deadline().is_some_and(|deadline| deadline <= self.clock.monotonic()) {
+        if self.may_read_again()
+            || self.node.deadline().is_some_and(|deadline| deadline <= self.process.clock.monotonic())
+        {
             self.step(Input::Tick);
         }
+        self.restart_if_asked();
         Ok(())
     }
 
     /// Whether there is memory again for a consumer whose records are on the disk.
     fn may_read_again(&self) -> bool {
-        self.node.replica().awaits_response_room() && self.network.response_room() > 0
+        self.node.replica().awaits_response_room() && self.process.network.response_room() > 0
     }
 
     /// Gives the node the load's frames and the load the node's answers, without a socket between them.
     fn work_self_load(&mut self) {
         let Some(load) = &mut self.self_load else { return };
-        load.work(self.clock.now());
+        load.work(self.process.clock.now());
         while let Some(input) = self.self_load.as_mut().and_then(SelfLoad::next_input) {
             self.step(input);
         }
@@ -275,11 +273,11 @@ impl Server {
     /// Carries out what concerns the load's own connections; anything else comes back.
     fn execute_for_self_load(&mut self, output: Output) -> Option<Output> {
         let Some(load) = &mut self.self_load else { return Some(output) };
-        let now = self.clock.monotonic();
+        let now = self.process.clock.monotonic();
         match output {
             Output::Frame { connection, frame } if load.owns(connection) => {
                 if let Some(line) = load.on_frame(now, connection, &frame) {
-                    self.console.print(&line);
+                    self.process.console.print(&line);
                 }
             }
             Output::Close { connection } if load.owns(connection) => load.on_closed(now, connection),
@@ -305,8 +303,8 @@ impl Server {
             return Some(Duration::ZERO);
         }
         let load = self.self_load.as_ref().and_then(SelfLoad::deadline);
-        let deadline = self.node.deadline().into_iter().chain(self.network.deadline()).chain(load).min();
-        deadline.map(|deadline| self.clock.until(deadline))
+        let deadline = self.node.deadline().into_iter().chain(self.process.network.deadline()).chain(load).min();
+        deadline.map(|deadline| self.process.clock.until(deadline))
     }
 
     fn on_event(&mut self, event: Event) -> Result<(), ServeError> {
@@ -336,16 +334,16 @@ impl Server {
     /// off, two reasons may take turns for hours.
     fn log_unreachable(&mut self, connection: ConnectionId) {
         let Some((began, endpoint)) = self.connecting.remove(&connection) else { return };
-        let failure = self.network.take_failure(connection).map(|error| error.to_string());
+        let failure = self.process.network.take_failure(connection).map(|error| error.to_string());
         // The node gives an attempt up when it needs the connection no longer, perhaps at once.
-        let is_unanswered = self.clock.monotonic().since(began) >= ANSWER_WITHIN;
+        let is_unanswered = self.process.clock.monotonic().since(began) >= ANSWER_WITHIN;
         let Some(why) = failure.or_else(|| is_unanswered.then(|| "no answer".to_owned())) else { return };
         let failure = (endpoint, why);
         if self.unreachable.contains(&failure) {
             return;
         }
         let (endpoint, why) = &failure;
-        self.console.log(Level::Warn, "NetworkClient", format_args!("Cannot connect to {endpoint}: {why}"));
+        self.process.console.log(Level::Warn, "NetworkClient", format_args!("Cannot connect to {endpoint}: {why}"));
         // Peers may name any number of endpoints.
         if self.unreachable.len() >= UNREACHABLE_MAX {
             self.unreachable.clear();
@@ -355,25 +353,29 @@ impl Server {
 
     fn tell_watchers(&mut self) {
         // Before its log is adopted, a node has nothing to tell; the disk wakes this thread when it is.
-        if let Some(watchers) = self.watchers.as_ref().filter(|_| self.node.replica().has_adopted()) {
-            let connections = self.network.connections();
-            let (node, syncs, standing) = (&self.node, self.disk.syncs(), &self.standing);
-            let watched = Watched { node, hits: self.network.hits(), connections, syncs, standing };
+        if let Some(watchers) = self.process.watchers.as_ref().filter(|_| self.node.replica().has_adopted()) {
+            let connections = self.process.network.connections();
+            let (node, syncs, standing) = (&self.node, self.disk.syncs(), &self.process.standing);
+            let watched = Watched { node, hits: self.process.network.hits(), connections, syncs, standing };
             watchers.answer(&watched, &self.snapshots);
         }
     }
 
     /// The first signal asks the node to hand over and stop, a second one does not wait for that.
     fn on_signals(&mut self) {
-        for _ in 0..self.signals.take() {
+        for _ in 0..self.process.signals.take() {
             match self.life {
+                _ if self.restarts_for.take().is_some() => {}
                 ServerPhase::Running => {
-                    self.console.log(Level::Info, "KafkaRaftServer", "shutting down");
-                    self.life = ServerPhase::Stopping;
-                    self.step(Input::Shutdown { deadline: self.clock.monotonic() + SHUTDOWN_WITHIN });
+                    self.process.console.log(Level::Info, "KafkaRaftServer", "shutting down");
+                    self.begin_stop();
                 }
                 ServerPhase::Stopping => {
-                    self.console.log(Level::Warn, "KafkaRaftServer", "asked twice: stopping without handing over");
+                    self.process.console.log(
+                        Level::Warn,
+                        "KafkaRaftServer",
+                        "asked twice: stopping without handing over",
+                    );
                     self.life = ServerPhase::Stopped;
                 }
                 ServerPhase::Stopped => {}
@@ -383,15 +385,15 @@ impl Server {
 
     /// Reads and writes what was asked for, after the frames of the turn have left.
     fn work_disk(&mut self) -> Result<(), ServeError> {
-        while let Some((load, result)) = self.reader.advance(|load| self.node.replica().awaits_load(load)) {
+        while let Some((load, result)) = self.reader.advance(|load| self.node.awaits_load(load)) {
             // The node treats a read that fails like one of a damaged file.
             let bytes = result.unwrap_or_else(|error| {
-                self.network.hits().add("failed reads", self.clock.monotonic(), error);
+                self.process.network.hits().add("failed reads", self.process.clock.monotonic(), error);
                 Err(Gone)
             });
             self.step(Input::Loaded { load, bytes });
             // The answer with these records must not wait for a sync.
-            self.network.flush();
+            self.process.network.flush();
         }
         if self.has_followers() {
             self.disk.hand_over();
@@ -422,17 +424,17 @@ impl Server {
         if self.life == ServerPhase::Stopped {
             return;
         }
-        self.node.set_response_room(self.network.response_room());
-        self.node.handle(self.clock.now(), input, &mut self.outputs);
+        self.node.set_response_room(self.process.network.response_room());
+        self.node.handle(self.process.clock.now(), input, &mut self.outputs);
         if let Some(id) = self.node.take_duplicate_id() {
             let what = format_args!(
                 "two processes run as node {id}. Stop one of them, or give it the right node.id: they count as one voter, so \
                  acknowledged records can be lost"
             );
-            self.network.hits().add("node.id", self.clock.monotonic(), what);
+            self.process.network.hits().add("node.id", self.process.clock.monotonic(), what);
         }
         self.execute_outputs();
-        self.network.set_backlog(self.node.backlog());
+        self.process.network.set_backlog(self.node.backlog());
     }
 
     fn execute_outputs(&mut self) {
@@ -447,28 +449,38 @@ impl Server {
         let Some(output) = self.execute_for_self_load(output) else { return };
         match output {
             Output::Connect { connection, endpoint, .. } => {
-                self.network.connect(connection, &endpoint, self.clock.monotonic());
-                self.connecting.insert(connection, (self.clock.monotonic(), endpoint));
+                self.process.network.connect(connection, &endpoint, self.process.clock.monotonic());
+                self.connecting.insert(connection, (self.process.clock.monotonic(), endpoint));
             }
-            Output::Frame { connection, frame } => self.network.send(connection, frame),
+            Output::Frame { connection, frame } => self.process.network.send(connection, frame),
             Output::Close { connection } => {
                 self.log_unreachable(connection);
-                self.network.close(connection, self.clock.monotonic());
+                self.process.network.close(connection, self.process.clock.monotonic());
             }
-            Output::Hold { connection } => self.network.hold(connection),
-            Output::Resume { connection } => self.network.resume(connection),
+            Output::Hold { connection } => self.process.network.hold(connection),
+            Output::Resume { connection } => self.process.network.resume(connection),
             Output::File(operation) => self.disk.push(operation),
             Output::RaiseRecoveryPoint(operations) => self.disk.raise_recovery_point(operations),
             Output::Load { load, range } => self.reader.push(load, range),
             // Only the checkers of the simulator need it.
             Output::Applied { .. } => {}
-            Output::Printed(line) => self.console.print(&line),
-            Output::Complaint { about, line } => self.network.hits().add(about, self.clock.monotonic(), line),
-            Output::Warning(line) => self.console.log(Level::Warn, "RaftManager", line),
+            Output::Printed(line) => self.process.console.print(&line),
+            Output::Complaint { about, line } => {
+                self.process.network.hits().add(about, self.process.clock.monotonic(), line)
+            }
+            Output::Warning(line) => self.process.console.log(Level::Warn, "RaftManager", line),
+            Output::Waits(wait) => {
+                self.process.console.log(Level::Error, "LogRecovery", self.process.standing.wait_with_remedy(&wait))
+            }
             Output::Conflict(conflict) => self.on_conflict(conflict),
             Output::Note(note) => self.on_note(note),
             Output::SnapshotNote(note) => {
-                self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
+                self.snapshots.log(
+                    &note,
+                    self.node.replica().view().log_end,
+                    self.process.clock.monotonic(),
+                    &self.process.console,
+                );
             }
             Output::VoterNote(note) => self.on_voter_note(&note),
             Output::Adopted { .. } => {}
@@ -481,25 +493,32 @@ impl Server {
 impl Server {
     fn on_voter_note(&mut self, note: &VoterNote) {
         let replica = self.node.replica();
-        if let Err(why) = self.voters.log(note, replica, &self.console) {
+        if let Err(why) = self.voters.log(note, replica, &self.process.console) {
             (self.failure, self.life) = (Some(why), ServerPhase::Stopped);
         }
         if replica.kraft_version() > 0 {
-            self.network.look_up_all_names();
-            endpoints(replica.voters()).for_each(|endpoint| self.network.trust(endpoint, self.clock.monotonic()));
+            self.process.network.look_up_all_names();
+            endpoints(replica.voters())
+                .for_each(|endpoint| self.process.network.trust(endpoint, self.process.clock.monotonic()));
         }
     }
 
     fn on_conflict(&mut self, conflict: Conflict) {
         let mut what = conflict.to_string();
         if matches!(conflict, Conflict::OtherLog { is_only_leader: true, .. } | Conflict::LeaderLacksCommitted { .. }) {
-            what += &self.standing.way_to_give_log_up();
+            what += &self.process.standing.way_to_give_log_up();
             if let Err(error) = self.marks.set(Mark::Conflict) {
-                self.console.log(Level::Warn, "RaftManager", format_args!("Cannot record the conflict: {error}"));
+                self.process.console.log(
+                    Level::Warn,
+                    "RaftManager",
+                    format_args!("Cannot record the conflict: {error}"),
+                );
             }
         }
         match conflict {
-            Conflict::OtherLog { .. } => self.network.hits().add("other log", self.clock.monotonic(), what),
+            Conflict::OtherLog { .. } => {
+                self.process.network.hits().add("other log", self.process.clock.monotonic(), what)
+            }
             // The replica closes its log, and then stops.
             Conflict::SecondQuorum { .. } | Conflict::LeaderLacksCommitted { .. } => self.failure = Some(what),
         }
@@ -507,21 +526,21 @@ impl Server {
 
     fn on_note(&mut self, note: Note) {
         self.marks.on_note(&note, &self.node);
-        match self.standing.log(note, &self.node, &self.console) {
+        match self.process.standing.log(note, &self.node, &self.process.console) {
             // The same message may come again every 20 ms, for ever.
             Some(Note::Contradiction { what }) => {
                 let what = format_args!(
                     "dropped a message that contradicts what is known: {what}. If this lasts, two processes run with one node.id"
                 );
-                self.network.hits().add("contradictions", self.clock.monotonic(), what);
+                self.process.network.hits().add("contradictions", self.process.clock.monotonic(), what);
             }
-            Some(note) => self.console.note(&note),
+            Some(note) => self.process.console.note(&note),
             None => {}
         }
     }
 }
 
-fn endpoints(voters: &VoterSet) -> impl Iterator<Item = &Endpoint> {
+pub(super) fn endpoints(voters: &VoterSet) -> impl Iterator<Item = &Endpoint> {
     voters.iter().filter_map(|voter| voters.endpoint(voter.key.id))
 }
 

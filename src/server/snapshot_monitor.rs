@@ -107,21 +107,18 @@ fn sentence(note: &SnapshotNote) -> (Level, String) {
             );
             (Level::Warn, what)
         }
-        SnapshotNote::Damaged { from } => {
-            let what = format!(
-                "The log is damaged at offset {from}, so neither clients nor other nodes get the records there from this node. \
-                 A leader hands over to another voter. If a file of the log was moved or compressed, put the file back. Otherwise \
-                 restart this node while all other voters run and vote: the node then fetches the records again. Restart no other \
-                 node until this one logs that it votes again, or the quorum may lose records. The only voter has no other copy, and \
-                 will refuse to start until the file is restored from a backup; that refusal also says how to go on without the file"
-            );
-            (Level::Error, what)
+        SnapshotNote::Damaged { from } => (
+            Level::Error,
+            format!("The log is damaged at offset {from}. This node fetches the damaged records from another node"),
+        ),
+        SnapshotNote::Repaired { base } => {
+            (Level::Warn, format!("Repaired {}: all its records are intact", FileName::Segment(*base)))
         }
         SnapshotNote::DamagedSnapshot { id, is_kafkas: false } => {
             (Level::Warn, format!("The {} is damaged or missing. This node takes a new snapshot", at(id)))
         }
         SnapshotNote::DamagedSnapshot { id, is_kafkas: true } => {
-            let advice = "Put the file back, or restart this node while all other voters run";
+            let advice = "This node will fetch another one from the leader";
             (Level::Error, format!("Kafka's {} is damaged or missing. {advice}", at(id)))
         }
         SnapshotNote::IndexesRebuilt { base } => {

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use crate::ids::ReplicaId;
 use crate::node::Node;
+use crate::node::repair::wait::Wait;
 use crate::node::vote_right::{names, why_no_vote};
 use crate::raft::note::Note;
 use crate::raft::view::VoteRight;
@@ -65,6 +66,15 @@ impl VoteRightMonitor {
     pub(in crate::server) fn way_to_give_log_up(&self) -> String {
         format!(
             ". To give up this node's log and copy the leader's, stop this node and run  {}",
+            self.allow_vote_command
+        )
+    }
+
+    /// The report of a node that cannot heal, with the ways out.
+    pub(in crate::server) fn wait_with_remedy(&self, wait: &Wait) -> String {
+        format!(
+            "{wait}. Start every node that may have the records. If none has them, stop this node and put the damaged file back \
+             from a backup. Only without a backup, stop this node and run  {}  which first says how many records it would give up",
             self.allow_vote_command
         )
     }

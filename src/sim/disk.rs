@@ -264,13 +264,31 @@ impl Disk {
         self.journal = Some(Box::new(Journal { changes: Vec::new(), twin }));
     }
 
+    /// Makes all that the cache has durable, as a kernel does after some time.
+    pub(crate) fn write_back(&mut self) {
+        for (_, file) in self.files.iter_mut().filter(|(_, file)| file.is_dirty()) {
+            let cached = std::mem::take(&mut file.cache);
+            file.settle(cached);
+        }
+        self.pending.clear();
+        self.durable_names.clone_from(&self.names);
+        if self.is_ordered() {
+            self.begin_journal();
+        }
+    }
+
+    /// The bytes of a file as a reader sees them; none if it is missing.
+    pub(crate) fn content(&self, file: FileName) -> &[u8] {
+        self.names.get(&file).map_or(&[], |&number| &self.files[number].cache)
+    }
+
     /// Whether metadata is kept in order.
     pub(crate) fn is_ordered(&self) -> bool {
         self.journal.is_some()
     }
 
     /// A copy without the operations of the process, in which files that are not wanted are empty.
-    pub(super) fn copy(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Disk {
+    pub(in crate::sim) fn copy(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Disk {
         let (names, durable_names) = (self.names.clone(), self.durable_names.clone());
         Disk {
             files: self.files.copy_wanted(is_wanted),
@@ -341,7 +359,7 @@ impl Disk {
     }
 
     /// The bytes by which an operation makes its file longer.
-    pub(super) fn growth_by(&self, op: &FileOp) -> u64 {
+    pub(in crate::sim) fn growth_by(&self, op: &FileOp) -> u64 {
         let Some((file, length)) = reach_of(op) else { return 0 };
         length.saturating_sub(self.names.get(file).map_or(0, |&number| self.files[number].cache.len() as u64))
     }

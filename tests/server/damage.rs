@@ -1,6 +1,7 @@
 //! Real nodes with damaged files, and with reads that fail or hang.
 
 use std::fs;
+use std::os::unix::fs::FileExt;
 use std::path::PathBuf;
 use std::process::Command;
 use std::thread::sleep;
@@ -11,10 +12,10 @@ use kraftbed::internal::client::{Completion, Config, Invocation};
 use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
 
-use crate::quorum::Quorum;
+use crate::quorum::{Quorum, free_ports};
 use crate::snapshots::{await_line, files, fill, strays, with_snapshots};
 use crate::voters::{ACCEPT_LOSS, STANDALONE, assert_refused, done, dynamic};
-use crate::{client, numbers, read_all, read_from, repository};
+use crate::{client, get, metric, numbers, read_all, read_from, repository, with_arguments};
 
 /// Kills an idle node a second after it has acknowledged a few records, and flips a bit. Returns the segment's content.
 fn killed_and_damaged(name: &str) -> (Quorum, Vec<u8>) {
@@ -49,7 +50,9 @@ fn the_only_voter_gives_up_records_only_with_consent() {
     done(&quorum, 1, ACCEPT_LOSS);
     quorum.launch(1);
     assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..60));
-    assert!(fs::read(strays(&quorum, 1)[0].join("00000000000000000000.log")).expect("the segment") == damaged);
+    let kept = fs::read_dir(&strays(&quorum, 1)[0]).expect("a folder").flatten().next().expect("a copy").path();
+    let from: usize = kept.to_string_lossy().rsplit('-').next().and_then(|at| at.parse().ok()).expect("a position");
+    assert!(from <= 1000 && damaged[from..].starts_with(&fs::read(kept).expect("a copy")));
 }
 
 #[test]
@@ -94,15 +97,19 @@ fn damage_ends_on_real_processes_as_in_the_simulator() {
             None => fs::remove_file(&file).expect("a file of this test"),
         }
         let ending = start(&mut quorum, id);
-        assert_eq!(expected.split(':').next(), Some(ending), "{setup}, {role}, {harm}:\n{}", quorum.said(id, "stderr"));
-        if ending == "refuses" {
-            assert!(strays(&quorum, id).is_empty(), "a refusal changes nothing");
-            fs::write(&file, intact).expect("a file of this test");
+        assert_eq!(
+            expected.split([':', ',']).next(),
+            Some(ending),
+            "{setup}, {role}, {harm}:\n{}",
+            quorum.said(id, "stderr")
+        );
+        assert!(strays(&quorum, id).is_empty() || role == "last checkpoint", "no record is set aside");
+        if ending == "needs an operator" {
+            fs::write(&file, &intact).expect("a file of this test");
             assert_eq!(start(&mut quorum, id), "goes on", "after the file is put back");
-        } else if ending == "fetches again" {
-            let kept = strays(&quorum, id).pop().and_then(|folder| fs::read(folder.join(file.file_name()?)).ok());
-            assert!(kept == harmed(&intact, harm) || harm == "zeros", "a file with records is set aside whole");
-            await_line(&quorum, id, "this node votes again");
+        } else if ending == "repairs" {
+            let records = intact.iter().rposition(|byte| *byte != 0).expect("a batch");
+            assert!(fs::read(&file).expect("the segment").starts_with(&intact[..records]), "the same bytes are back");
         }
         assert!(first_segment.exists() || id > 1, "the only voter removes no segment");
         let newest = read_from(&mut client(&quorum, id), base_of(files(&quorum, id, "log").last().expect("a segment")));
@@ -118,7 +125,7 @@ fn the_only_voter_keeps_its_records_without_its_meta_properties() {
     for setup in ["1 static keep", "1 dynamic keep"] {
         let (mut quorum, id) = stopped_last_voter("lost-meta", setup);
         fs::remove_file(file_of(&quorum, id, "meta.properties")).expect("a file of this test");
-        assert_eq!(start(&mut quorum, id), "refuses");
+        assert_eq!(start(&mut quorum, id), "needs an operator");
         await_line(&quorum, id, "run `storage format --no-initial-controllers`, and then `storage allow-vote`");
         done(&quorum, id, "storage format -t c -c FILE --no-initial-controllers");
         done(&quorum, id, "storage allow-vote --config FILE --accept-data-loss");
@@ -174,7 +181,7 @@ fn file_of(quorum: &Quorum, id: usize, role: &str) -> PathBuf {
     }
 }
 
-fn base_of(segment: &std::path::Path) -> Offset {
+pub fn base_of(segment: &std::path::Path) -> Offset {
     Offset(segment.file_stem().and_then(|stem| stem.to_str()?.parse().ok()).expect("the name of a segment"))
 }
 
@@ -195,16 +202,70 @@ fn harmed(intact: &[u8], harm: &str) -> Option<Vec<u8>> {
 fn start(quorum: &mut Quorum, id: usize) -> &'static str {
     let before = quorum.said(id, "stderr").len();
     quorum.launch(id);
-    let is_over = |log: &String| log.contains("Exiting: ") || log.contains("Awaiting connections");
+    let is_over = |log: &String| ["Exiting: ", "] started", "It knows no other node"].iter().any(|it| log.contains(it));
     let log = quorum.wait_for("a start", || Some(quorum.said(id, "stderr").split_off(before)).filter(is_over));
     match () {
         () if log.contains("Exiting: ") => {
             assert_eq!(quorum.await_end(id).code(), Some(1));
-            "refuses"
+            "needs an operator"
         }
-        () if log.contains("ERROR") => "fetches again",
+        () if log.contains("It knows no other node") => {
+            quorum.kill(id);
+            "needs an operator"
+        }
+        () if log.contains("The log is repaired") => "repairs",
         () => "goes on",
     }
+}
+
+/// Three stopped voters with the same records in one segment. Returns the content of that segment too.
+fn three_stopped_voters(name: &str) -> (Quorum, Vec<u8>) {
+    let mut quorum = Quorum::start(name, 3);
+    fill(&quorum, 3, 0..3000);
+    let last_record = |id| fs::read(&files(&quorum, id, "log")[0]).ok()?.windows(4).position(|it| it == b"2999");
+    let end = quorum.wait_for("all copies", || last_record(1).and(last_record(2)).and(last_record(3)));
+    (1..=3).for_each(|id| assert!(quorum.terminate(id).success()));
+    let records = fs::read(&files(&quorum, 1, "log")[0]).expect("a segment")[..end].to_vec();
+    (quorum, records)
+}
+
+fn flip(file: &std::path::Path, at: u64) {
+    let (file, mut byte) = (fs::File::options().read(true).write(true).open(file).expect("a file of this test"), [0]);
+    file.read_exact_at(&mut byte, at)
+        .and_then(|()| file.write_all_at(&[byte[0] ^ 1], at))
+        .expect("a file of this test");
+}
+
+#[test]
+fn three_damaged_voters_heal_without_an_operator() {
+    let (mut quorum, records) = three_stopped_voters("all-damaged");
+    (1..=3).for_each(|id| flip(&files(&quorum, id, "log")[0], 5000 * id as u64));
+    (1..=3).for_each(|id| quorum.launch(id));
+    (1..=3).for_each(|id| await_line(&quorum, id, "The log is repaired"));
+    assert_eq!(read_all(&mut client(&quorum, 3)), numbers(0..3000));
+    for id in 1..=3 {
+        assert!(fs::read(&files(&quorum, id, "log")[0]).expect("a segment").starts_with(&records));
+        assert!(strays(&quorum, id).is_empty());
+    }
+}
+
+#[test]
+fn a_node_that_cannot_heal_says_what_it_waits_for() {
+    let (mut quorum, _) = three_stopped_voters("no-copy");
+    (1..=2).for_each(|id| flip(&files(&quorum, id, "log")[0], 5000));
+    assert_refused(&quorum, 1, "storage allow-vote -c FILE", "This command would give up 2");
+    let metrics = free_ports(1)[0];
+    quorum.launch_as(1, &with_arguments(&["--metrics", &format!("localhost:{metrics}")]));
+    quorum.launch(2);
+    let replies = [format!(":{} has no intact copy", quorum.port(2)), format!(":{} does not answer", quorum.port(3))];
+    let names_peers = |(_, text): &(_, String)| replies.iter().all(|reply| text.contains(reply));
+    let (status, text) = quorum.wait_for("the replies", || get(metrics, "/healthz").filter(names_peers));
+    let offset = metric(metrics, "kraftbed_repair_start_offset").expect("a metric");
+    assert!(status == 503 && text.contains(&format!("from offset {offset} ")), "{text}");
+    await_line(&quorum, 1, &format!("damaged records, from offset {offset} "));
+    quorum.launch(3);
+    assert_eq!(read_all(&mut client(&quorum, 3)), numbers(0..3000));
+    quorum.wait_for("a node that is ready", || get(metrics, "/healthz").filter(|(status, _)| *status == 200));
 }
 
 /// Three nodes that have their oldest records only on disk, and their leader with its epoch.
@@ -243,14 +304,16 @@ fn a_read_that_hangs_deposes_no_leader() {
 }
 
 #[test]
-fn a_leader_whose_read_fails_hands_over() {
-    let (quorum, leader, epoch) = with_cold_records("failing-read");
+fn a_running_leader_fetches_a_segment_that_it_has_lost() {
+    let (quorum, leader, epoch) = with_cold_records("lost-segment");
     let segment = files(&quorum, leader, "log").remove(0);
-    fs::remove_file(&segment).and_then(|()| fs::create_dir(&segment)).expect("a file of this test");
+    let intact = fs::read(&segment).expect("a segment");
+    fs::remove_file(&segment).expect("a file of this test");
     fetch_first_records(&quorum, leader);
-    await_line(&quorum, leader, "The log is damaged at offset 0");
-    assert_ne!(quorum.await_leader(epoch).0, leader);
+    await_line(&quorum, leader, "Repaired __cluster_metadata-0/00000000000000000000.log");
+    assert!(fs::read(&segment).expect("the segment") == intact);
     assert_eq!(read_all(&mut client(&quorum, 3)), numbers(0..3000));
+    assert_eq!(quorum.await_leader(0), (leader, epoch));
 }
 
 /// These fill three segments and a half.

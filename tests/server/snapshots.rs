@@ -7,6 +7,7 @@ use kraftbed::ids::Offset;
 use kraftbed::internal::client::{Completion, Invocation};
 
 use crate::commands::run;
+use crate::damage::base_of;
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::{client, folder, get, metric, numbers, produce, read_all, read_from, with_arguments};
 
@@ -167,10 +168,11 @@ fn damage_below_the_snapshot_is_found_while_the_node_runs() {
     damage(&files(&quorum, 1, "log")[1]);
     quorum.launch(1);
     await_line(&quorum, 1, "The log is damaged at offset");
-    quorum.terminate(1);
-    quorum.launch(1);
-    assert_eq!(quorum.await_end(1).code(), Some(1));
-    await_line(&quorum, 1, "synced data is missing and no other voter has it");
+    await_line(&quorum, 1, "It knows no other node that it could ask");
+    let next_segment = base_of(&files(&quorum, 1, "log")[2]);
+    let newest = read_from(&mut client(&quorum, 1), next_segment);
+    assert!(!newest.is_empty() && numbers(0..3000).ends_with(&newest));
+    assert!(strays(&quorum, 1).is_empty());
 }
 
 #[test]

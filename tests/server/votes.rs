@@ -139,6 +139,8 @@ fn a_voter_that_copies_lost_records_may_be_started_again_without_an_election() {
     let segment = quorum.log_directory(lost).join("__cluster_metadata-0/00000000000000000000.log");
     let segment = fs::File::options().write(true).open(segment).expect("a file of this test");
     segment.set_len(10_000).expect("a file of this test");
+    // Without its recovery point, the node cannot know which records to ask for, and copies them from a leader.
+    fs::remove_file(quorum.log_directory(lost).join("recovery-point-offset-checkpoint")).expect("a file of this test");
     // With one batch in each response, this takes a second or more.
     let slowly = with_arguments(&["--override", "quorum.fetch.max.bytes=1"]);
     quorum.launch_as(lost, &slowly);
@@ -209,9 +211,8 @@ fn a_quorum_of_which_one_node_never_starts_needs_one_command_a_node() {
     assert_eq!(read_all(&mut client(&quorum, 3)), numbers(0..5));
 }
 
-/// Without the later files, their records would be lost if the same file was compressed on all nodes.
 #[test]
-fn a_node_that_lacks_an_old_file_of_its_log_keeps_the_later_ones() {
+fn a_node_that_lacks_an_old_file_of_its_log_fetches_that_file() {
     // Each batch has a file of its own.
     let start = with_arguments(&["--override", "metadata.log.segment.bytes=1"]);
     let mut quorum = Quorum::start_as("missing-file", 3, start);
@@ -230,22 +231,19 @@ fn a_node_that_lacks_an_old_file_of_its_log_keeps_the_later_ones() {
         segments
     };
     let before = segments();
-    let compressed = before[1].with_extension("log.gz");
-    fs::rename(&before[1], &compressed).expect("the file is there");
-    let mut assert_refused = || {
+    let intact = fs::read(&before[1]).expect("a segment");
+    let mut assert_repaired = |repairs: usize| {
         quorum.launch(1);
-        assert!(!quorum.await_end(1).success());
-        let log = quorum.said(1, "stderr");
-        assert!(log.contains("but the log goes on at offset"), "{log}");
-        assert!(segments().ends_with(&before[2..]));
+        let line = "The log is repaired, so this node votes again";
+        quorum.wait_for(line, || (quorum.said(1, "stderr").matches(line).count() == repairs).then_some(()));
+        assert!(quorum.terminate(1).success());
+        assert!(segments().starts_with(&before) && fs::read(&before[1]).expect("a segment") == intact);
     };
-    assert_refused();
+    fs::rename(&before[1], before[1].with_extension("log.gz")).expect("the file is there");
+    assert_repaired(1);
     // Programs that rotate logs leave an empty file.
     fs::write(&before[1], "").expect("a file of this test");
-    assert_refused();
-    fs::rename(&compressed, &before[1]).expect("the file is there");
-    quorum.launch(1);
-    quorum.await_listening(1);
+    assert_repaired(2);
 }
 
 #[test]

@@ -177,7 +177,7 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("flooded_disk", Catches("slow_disks_fill_memory")),
     ("hanging_disk", Reaches("fault:slow_sync leader_change")),
     ("restarts_of_all", Catches("appends_not_synced")),
-    ("rotten_former_leader", Reaches("fault:rot note:recovered")),
+    ("rotten_former_leader", Reaches("fault:rot repair:cut_uncommitted|note:recovered")),
     ("slow_leader_cut_off", Reaches("fault:slow_sync fault:cut fault:kill")),
     ("slower_leader", Reaches("fault:slow_sync")),
     // voters

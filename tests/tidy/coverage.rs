@@ -16,6 +16,7 @@ const NOTE_WORDS: &[(&str, &str)] = &[
     ("cleaned", "cleans below"),
     ("keeps_log", "refuses"),
     ("damaged", "finds damage at"),
+    ("repaired", "has repaired"),
     ("damaged_snapshot", "finds damage in snapshot"),
     ("indexes_rebuilt", "rebuilds the indexes"),
     ("changed", "has the voters"),

@@ -102,6 +102,10 @@ impl BuiltIn for ClientsAreAnswered {
         match (seen.observation.what, &mirror.state) {
             (_, None) => *served = Served::default(),
             (ObservedEvent::Step(step), Some(state)) => {
+                // The only voter leads from its start on, so no step shows an election.
+                if served.voters.is_empty() {
+                    served.follow_voters(state, mirror.voters());
+                }
                 judged =
                     served.judge_waits(mirror, step).and_then(|()| served.on_input(&mirror.time, state, step.input));
             }

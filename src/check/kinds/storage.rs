@@ -8,9 +8,14 @@ use crate::log::FileName;
 
 kinds! { on node;
     // damage_costs_no_record
-    RemovedWithoutCopy "removed_without_copy" { file: FileName }
-        ("node {node} removes intact records of {file} because of damage, and has not set that file aside")
-        [rule: "A node that cuts or removes a segment because of damage first sets the whole file aside."]
+    CutAtDamage "cut_at_damage" { file: FileName }
+        ("node {node} cuts {file} at a damaged batch, and gives up the records behind that batch")
+        [rule: "A node cuts its log at a damaged batch only if a peer proves the batch uncommitted. It may have the last intact copy \
+                of a later batch."]
+        [remedy: "node {node} fetches the damaged batch from a peer, and keeps the rest of its log"]
+    RepairFillsDisk "repair_fills_disk" { file: FileName, capacity_bytes: u64 }
+        ("node {node} writes {file} for a repair, and its disk of {capacity_bytes} bytes has no room for that")
+        [rule: "A node repairs a damaged batch in place, so it needs no room for a copy of its log."]
     OnlyVoterGivesUp "only_voter_gives_up_records" {}
         ("node {node} gives up damaged records and waits for a leader, although it is the only voter")
         [rule: "The only voter has no leader from which it could fetch records, so it removes none, and refuses to start."]
@@ -18,15 +23,11 @@ kinds! { on node;
     KeptRecordsSkipped "kept_records_skipped" { start_offset: Offset }
         ("node {node} keeps its whole log, but gives up the records below offset {start_offset} because of damage")
         [rule: "A node that never cleans its log does not put a snapshot in the place of damaged records."]
-        [remedy: "node {node} cuts its log at the damage, and fetches the rest from the leader"]
+        [remedy: "node {node} fetches the damaged records from a peer"]
     HarmfulAdvice "harmful_advice" { file: FileName }
         ("node {node} refuses to start because {file} is damaged, and does not advise a way that keeps every record")
         [rule: "A node that refuses to start names a way to go on without a loss. If the damaged file follows from the log, that way \
                 is to delete it."]
-    DamagedLeaderStays "damaged_leader_stays" { damaged_offset: Offset }
-        ("node {node} has found damage at offset {damaged_offset}, and goes on leading although another voter has all records")
-        [rule: "A leader that cannot read its log hands over, if another voter can lead."]
-        [remedy: "node {node} resigns"]
     // said_only_durable
     EpochNotDurable "epoch_not_durable" { epoch: Epoch, disk_epoch: Epoch }
         ("node {node} sends a message of epoch {epoch}, but has epoch {disk_epoch} on disk")
@@ -139,9 +140,9 @@ kinds! { on node;
         [rule: "A node that starts reports a loss of synced data only if such data is missing."]
         [remedy: "node {node} starts as an ordinary voter, because no synced data is missing"]
     DamageUnnoticed "damage_unnoticed" { file: FileName, late: Duration }
-        ("node {node} still has damage in {file} {late:?} after the faults, although the operator has followed its advice")
-        [rule: "A running node reads all its segments, indexes and its snapshot again. It repairs a damaged one, or advises a restart \
-                that repairs it."]
+        ("node {node} still has damage in {file} {late:?} after the faults")
+        [rule: "A running node reads all its segments, indexes and its snapshot again. It repairs a damaged one from any peer that \
+                has a copy, without an operator."]
     DamageFound "damage_without_fault" { file: FileName, reason: String }
         ("recovery of node {node} discards {file}, although no fault has damaged its disk: {reason}")
         [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]

@@ -150,6 +150,7 @@ Faults:
   kill_follower       kills a follower, and starts it again
   wipe                kills a node, removes its directory, and starts it at once
   damage              kills a node, and flips a bit in a record that the node synced a second before
+  damage_all          kills all nodes, and flips a bit in another committed record on each
   rolling_restart     stops each node in turn, and starts it again
   kill_all            kills all nodes at once, and starts them again
   cut_connections     cuts the clients' connections in the middle of a frame

@@ -141,7 +141,9 @@ fn served(table: &mut Table<'_>, node: usize) {
     let first = Position { offset: truth.start(), last_epoch: truth.cleaning.epoch_before, bytes_max: 1, ..end }
         .request(&truth);
     let question = (node, "a replica's Fetch of one batch");
-    table.ask(question, FETCH, &first, found(&truth, |at: &PartitionData| brings(at) == Some(1)));
+    if !truth.cleaning.has_lost_epoch_before {
+        table.ask(question, FETCH, &first, found(&truth, |at: &PartitionData| brings(at) == Some(1)));
+    }
     // Before KIP-1166 the leader parked such a fetch, so the probe only requires the true high watermark.
     let unaware = Position { high_watermark: last - 1, ..end }.request(&truth);
     let question = (node, "a replica's Fetch with an old high watermark");

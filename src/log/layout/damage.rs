@@ -6,7 +6,7 @@ use crate::ids::Offset;
 use crate::log::layout::snapshots::SYNC_NAMES;
 use crate::log::segment::{FirstBatch, Segment};
 use crate::log::verification::{IndexFiles, SegmentCheck, Verified};
-use crate::log::{FileName, FileOp, FileRange, Gone, Layout};
+use crate::log::{Cursor, FileName, FileOp, FileRange, Gone, Layout, Patch};
 
 impl Layout {
     /// The batch with which a range from [`Layout::locate`] begins; `None` for a range of a snapshot.
@@ -19,7 +19,7 @@ impl Layout {
     /// Begins to verify the segment that has the record at `from`, up to the flushed end of the log.
     pub(crate) fn begin_check(&self, from: Offset, flushed: Offset, read_bytes: usize) -> SegmentCheck {
         let segment = self.segment_at(from).expect("invariant: only records of the log are verified");
-        SegmentCheck::new(segment, flushed, read_bytes as u64)
+        SegmentCheck::new(segment, flushed, read_bytes)
     }
 
     /// Passes the result of a read to a check. Returns `None` if the check needs another read.
@@ -30,11 +30,9 @@ impl Layout {
         Some(verified)
     }
 
-    /// Makes the next recovery read the whole segment with this base offset: it skips only segments with a time index.
-    pub(super) fn distrust(&mut self, base: Offset, out: &mut Vec<FileOp>) {
-        self.distrusted.retain(|known| *known >= self.start);
-        self.distrusted.insert(base);
-        out.push(FileOp::Remove { file: FileName::TimeIndex(base) });
+    /// The nearest known place at or before the batch with this offset; `None` if no segment has it.
+    pub(crate) fn cursor_before(&self, offset: Offset) -> Option<Cursor> {
+        Some(self.segment_at(offset)?.cursor_before(offset))
     }
 
     /// Writes both index files of a segment again.
@@ -45,7 +43,6 @@ impl Layout {
             *segment = Segment::indexed(base..segment.end(), segment.bytes(), offset_index.len() as u64);
             self.keep_index(FileName::Index(base), offset_index.clone());
         }
-        self.distrusted.remove(&base);
         for (file, content) in [(FileName::Index(base), offset_index), (FileName::TimeIndex(base), time_index)] {
             match content.is_empty() {
                 true => out.extend([FileOp::Remove { file }, SYNC_NAMES]),
@@ -53,6 +50,12 @@ impl Layout {
             }
         }
     }
+}
+
+/// Overwrites a hole. These are the original bytes, so a crash leaves at worst a hole. The file may have been missing.
+pub(in crate::log) fn write_patch(patch: &Patch, file: FileName, out: &mut Vec<FileOp>) {
+    out.push(FileOp::Write { file, at: patch.place.at, bytes: vec![patch.bytes()] });
+    out.extend([FileOp::Sync { file }, SYNC_NAMES]);
 }
 
 /// Writes an index file that a later recovery may trust without a sync, so the file gets its name only when it is durable.

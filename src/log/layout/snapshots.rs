@@ -4,11 +4,13 @@ use bytes::Bytes;
 
 use crate::ids::Offset;
 use crate::log::file::{Directory, Replaced};
+use crate::log::layout::damage::write_patch;
 use crate::log::layout::remove_segment;
 use crate::log::segment::Segment;
 use crate::log::verification::IndexFiles;
 use crate::log::{
-    Cleaning, DiskSeq, EpochIndex, FileName, FileOp, Layout, SnapshotFile, SnapshotId, SnapshotSettings, checkpoint,
+    Cleaning, DiskSeq, EpochIndex, FileName, FileOp, Layout, Patch, SnapshotFile, SnapshotId, SnapshotSettings,
+    checkpoint,
 };
 use crate::plant::{Plant, Plants};
 use crate::time::Timestamp;
@@ -27,8 +29,8 @@ pub enum SnapshotOp {
     Install { id: SnapshotId, file: SnapshotFile },
     /// Remove older segments and snapshots.
     Clean(Cleaning),
-    /// Make the next recovery read the whole segment with this base offset.
-    Distrust(Offset),
+    /// Overwrite a hole in a segment with the batches of a peer.
+    Repair(Box<Patch>),
     /// Replace the index files of a segment. No snapshot may be under way.
     RebuildIndexes(Box<IndexFiles>),
 }
@@ -56,12 +58,7 @@ impl Layout {
             }
             SnapshotOp::Install { id, file } => self.install(id, file, out),
             SnapshotOp::Clean(cleaning) => self.clean(cleaning, plants, out),
-            SnapshotOp::Distrust(base) => {
-                if !plants.contains(Plant::DamageKeepsIndex) {
-                    self.distrust(base, out);
-                }
-                out.push(SYNC_NAMES);
-            }
+            SnapshotOp::Repair(patch) => write_patch(&patch, FileName::Segment(patch.place.segment), out),
             SnapshotOp::RebuildIndexes(files) => self.rebuild_indexes(*files, out),
         }
     }
@@ -111,15 +108,10 @@ impl Layout {
     fn leave_to_indexes(&mut self, end: Offset, out: &mut Vec<FileOp>) {
         for segment in self.segments.iter_mut().filter(|segment| segment.end() < end && segment.has_places()) {
             let (index, time_index) = (FileName::Index(segment.base()), FileName::TimeIndex(segment.base()));
-            if self.distrusted.contains(&segment.base()) {
-                // The segment may have been sealed since its damage was found.
-                out.push(FileOp::Remove { file: time_index });
-            } else {
-                if segment.time_index().is_empty() {
-                    out.push(FileOp::Write { file: time_index, at: 0, bytes: Vec::new() });
-                }
-                out.push(FileOp::Sync { file: time_index });
+            if segment.time_index().is_empty() {
+                out.push(FileOp::Write { file: time_index, at: 0, bytes: Vec::new() });
             }
+            out.push(FileOp::Sync { file: time_index });
             segment.forget_places();
             out.extend(segment.index_file().map(|_| FileOp::Sync { file: index }));
         }

@@ -1,6 +1,6 @@
 //! The advice for the operator of a node that refuses to start.
 
-use crate::log::{FileName, RecoveryError};
+use crate::log::{FileName, Hole, RecoveryError};
 
 /// One way to go on. The text of a refusal says the same in words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,10 +10,6 @@ pub enum Advice {
     Delete(FileName),
     /// Put the damaged or missing file back, from a backup or from the place to which it was moved.
     PutBack,
-    /// Start the node with an empty directory, if another voter has the records.
-    CopyFromVoter,
-    /// Delete this file, and go on without some records.
-    AcceptLoss(FileName),
     /// Run `storage allow-vote --accept-data-loss`, and go on without some records.
     AllowVote,
 }
@@ -23,11 +19,13 @@ pub enum Advice {
 pub struct Refused {
     pub error: RecoveryError,
     pub advice: Vec<Advice>,
+    /// Set if a peer can supply the missing part, so that no operator is needed.
+    pub hole: Option<Box<Hole>>,
 }
 
 impl RecoveryError {
     pub(super) fn advising(self, advice: impl IntoIterator<Item = Advice>) -> Refused {
-        Refused { error: self, advice: advice.into_iter().collect() }
+        Refused { error: self, advice: advice.into_iter().collect(), hole: None }
     }
 }
 
@@ -36,11 +34,6 @@ impl From<RecoveryError> for Refused {
         error.advising([])
     }
 }
-
-/// The words for [`Advice::CopyFromVoter`], after a condition.
-pub(crate) const COPY_FROM_VOTER: &str = "move the log directory away and start this node with an empty one, so that it copies the \
-    log from the leader. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
-    directory until the node votes again";
 
 /// The words for [`Advice::AllowVote`].
 pub(crate) const ALLOW_VOTE: &str = "`kraftbed storage allow-vote --accept-data-loss`";

@@ -4,7 +4,6 @@
 
 use crate::log::recovery::Recovery;
 use crate::log::{Cleanup, FileName};
-use crate::plant::Plant;
 
 /// A file that the repairs remove or cut.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +18,7 @@ pub struct Aside {
 pub enum Kept {
     /// The whole file. The node must not go on if that fails.
     Whole,
-    /// The unfinished write from this byte on, which any crash may leave. A node with a full disk goes on without the copy.
+    /// The bytes from this one on, which are cut off. A node with a full disk goes on without the copy.
     Tail { at: u64 },
     /// Nothing: the file is a leftover of an install or of cleaning.
     Nothing,
@@ -39,15 +38,16 @@ impl Recovery {
         let kept = if has_cleaned && !is_damaged { Kept::Nothing } else { Kept::Whole };
         let discarded = self.discarded().iter().map(|it| Aside { file: it.file, kept, reason: it.reason.clone() });
         let mut aside: Vec<Aside> = discarded.collect();
+        let unusable = self.texts.unusable.iter().cloned();
+        aside.extend(unusable.map(|(file, reason)| Aside { file, kept: Kept::Whole, reason }));
         let lost: Vec<FileName> = self.lost_segments().collect();
         for cut in self.cuts.iter().filter(|cut| matches!(cut.file, FileName::Segment(_)) && cut.bytes > 0) {
             let is_removed = lost.contains(&cut.file);
             let is_listed = self.discarded().iter().any(|discarded| discarded.file == cut.file);
-            if is_listed || is_removed && self.plants().contains(Plant::CutsWithoutCopy) {
+            if is_listed {
                 continue;
             }
-            let is_whole = is_removed || cut.below_recovery_point || self.is_loss_accepted;
-            let kept = if is_whole { Kept::Whole } else { Kept::Tail { at: cut.at } };
+            let kept = if is_removed { Kept::Whole } else { Kept::Tail { at: cut.at } };
             aside.push(Aside { file: cut.file, kept, reason: cut.reason.clone() });
         }
         aside

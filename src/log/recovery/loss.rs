@@ -1,7 +1,8 @@
 //! Decides whether synced data is missing (R11), and whether a node may start without it.
 
 use crate::ids::{Epoch, Offset};
-use crate::log::recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
+use crate::log::recovery::advice::{ALLOW_VOTE, Advice, Refused};
+use crate::log::recovery::snapshots::Missing;
 use crate::log::recovery::{ASSUMES_LOSS, Cut, Recovery, RecoveryError};
 use crate::log::{Cleanup, EpochIndex, FileName};
 use crate::plant::Plant;
@@ -63,39 +64,51 @@ impl Recovery {
         self.texts.synced == Synced::Unrecorded && self.search.is_some() && !is_trusted
     }
 
-    /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
-    /// does, too, but then a snapshot has their records.
-    pub(super) fn check_beginning(&self) -> Result<(), Refused> {
-        let first = self.texts.checkpoint.as_ref().and_then(|epochs| epochs.entries().first());
+    /// Why the log cannot be used, if its first segments were removed by hand. The epoch checkpoint then begins before them. After
+    /// cleaning it does, too, but then a snapshot has their records.
+    pub(super) fn lacks_first_segments(&self) -> Missing {
         let start = self.scan.start();
-        let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
+        let first = self.texts.checkpoint.as_ref()?.entries().first().filter(|first| first.start < start)?;
         if let Some(search) = &self.search {
             let has_own_snapshot = search.found.newest.is_some() && !search.found.is_kafkas;
             let is_own = self.texts.synced != Synced::Unrecorded || has_own_snapshot;
             let was_whole = first.start == Offset::ZERO && start > Offset(1) && is_own;
             if search.found.settings.cleanup == Cleanup::Delete || (search.found.newest.is_some() && !was_whole) {
-                return Ok(());
+                return None;
             }
         }
-        let copy = match self.is_only_voter() {
-            true => "",
-            false => {
-                "start this node with an empty log directory, so that it copies the log from another voter. If no voter has \
-                 them, "
-            }
-        };
         let damaged =
             self.discarded().first().map_or(String::new(), |damaged| format!(", and {} is damaged", damaged.file));
         let reason = format!(
-            "expected a log that begins at {}, as leader-epoch-checkpoint does, found {start} in the name of the first \
-             segment{damaged}. If files were moved or compressed, put them back. If they are lost, {copy}delete {}: this node then goes \
-             on with the records from offset {start} on",
-            first.start,
-            FileName::LeaderEpochCheckpoint
+            "expected a log that begins at {}, as leader-epoch-checkpoint does, found {start} in the name of the first segment{damaged}",
+            first.start
         );
-        let copy = (!copy.is_empty()).then_some(Advice::CopyFromVoter);
-        let advice = [Some(Advice::PutBack), copy, Some(Advice::AcceptLoss(FileName::LeaderEpochCheckpoint))];
-        Err(RecoveryError { file: FileName::Segment(start), at: 0, reason }.advising(advice.into_iter().flatten()))
+        Some((FileName::Segment(start), reason))
+    }
+
+    /// Refuses such a log, unless a peer may have the segments, or an operator has accepted their loss.
+    pub(super) fn check_beginning(&mut self) -> Result<(), Refused> {
+        let Some((file, reason)) = self.lacks_first_segments().filter(|_| !self.may_repair()) else { return Ok(()) };
+        if self.is_loss_accepted {
+            self.texts.overruled_start = self.texts.checkpoint.take().and_then(|it| Some(it.entries().first()?.start));
+            return Ok(());
+        }
+        let reason = format!(
+            "{reason}. If files were moved or compressed, put them back. After {ALLOW_VOTE}, the node goes on with the records \
+             from offset {} on",
+            self.scan.start()
+        );
+        Err(RecoveryError { file, at: 0, reason }.advising([Advice::PutBack, Advice::AllowVote]))
+    }
+
+    /// The number of records that the directory has had, and that the log lacks after an accepted loss.
+    pub(crate) fn records_given_up(&self) -> u64 {
+        let first_file =
+            self.files.keys().find_map(|file| if let FileName::Segment(base) = file { Some(*base) } else { None });
+        let former_start = self.texts.overruled_start.or(first_file).unwrap_or_default();
+        let former_end = self.texts.overruled_point.max(self.survey.end).max(former_start);
+        let (start, end) = (self.scan.start(), self.scan.end());
+        (start.clamp(former_start, former_end) - former_start) + (former_end - end.clamp(former_start, former_end))
     }
 
     /// Decides whether synced data is missing.
@@ -145,15 +158,8 @@ impl Recovery {
                 true => format!("synced data is missing and no other voter has it: {}", cut.reason),
                 false => format!("the only voter cannot tell whether records are missing: {}", cut.reason),
             };
-            let remains = self.remains(end);
-            let (last_resort, way) = match cut.file {
-                FileName::Recovering => {
-                    (format!("If you delete {}, the node goes on {remains}", cut.file), Advice::AcceptLoss(cut.file))
-                }
-                _ => (format!("After {ALLOW_VOTE}, the node goes on {remains}"), Advice::AllowVote),
-            };
-            let error = RecoveryError { file: cut.file, at: cut.at, reason };
-            return Err(self.refuse_alone(error, &last_resort, way));
+            let last_resort = format!("After {ALLOW_VOTE}, the node goes on {}", self.remains(end));
+            return Err(self.refuse_alone(RecoveryError { file: cut.file, at: cut.at, reason }, &last_resort));
         }
         self.recovering = match is_missing {
             true => Some(self.newest_epoch()),
@@ -165,24 +171,25 @@ impl Recovery {
     /// Notes a loss that only the snapshots show.
     fn judge_snapshots(&mut self) -> Result<(), Refused> {
         let (start, end) = (self.scan.start(), self.scan.end());
-        if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
+        if let Some((file, reason)) = self.lacks_snapshot() {
             if self.is_only_voter() {
-                let epochs = FileName::LeaderEpochCheckpoint;
                 let last_resort = format!(
-                    "With kraftbed.log.cleanup=keep and without {epochs}, the node goes on with the records from offset {start} on"
+                    "With kraftbed.log.cleanup=keep and after {ALLOW_VOTE}, the node goes on with the records from offset {start} on"
                 );
                 let error =
                     RecoveryError { file, at: 0, reason: format!("{reason}. No other voter has the earlier records") };
-                return Err(self.refuse_alone(error, &last_resort, Advice::AcceptLoss(epochs)));
+                return Err(self.refuse_alone(error, &last_resort));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
-        let is_known = self.texts.marker.is_some() || self.cuts.iter().any(|cut| cut.below_recovery_point);
+        let is_known = self.is_loss_accepted
+            || self.texts.marker.is_some()
+            || self.cuts.iter().any(|cut| cut.below_recovery_point);
         if let Some((file, reason)) = self.lacks_covered_records().filter(|_| !is_known) {
             if self.is_only_voter() {
-                let last_resort = "If you move the file away, the node uses these offsets again for new records";
+                let last_resort = format!("After {ALLOW_VOTE}, the node uses these offsets again for new records");
                 let error = RecoveryError { file, at: 0, reason };
-                return Err(self.refuse_alone(error, last_resort, Advice::AcceptLoss(file)));
+                return Err(self.refuse_alone(error, &last_resort));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
@@ -202,9 +209,8 @@ impl Recovery {
         }
     }
 
-    /// The refusal of a node that knows of no other voter. `last_resort` has the words for `way`.
-    fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, way: Advice) -> Refused {
-        let mut advice = vec![Advice::PutBack];
+    /// The refusal of a node that knows of no other voter. `last_resort` says what an accepted loss leaves.
+    fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str) -> Refused {
         if self.search.is_some() {
             let has_lost_end = self.texts.synced.point().is_some_and(|point| self.scan.end() < point);
             let file = match has_lost_end {
@@ -213,20 +219,14 @@ impl Recovery {
             };
             error.reason += &format!(". If you have a copy of the {file}, put it back");
         }
-        // The damaged record may be the only one that names another voter.
-        if self.is_dynamic() {
-            error.reason += &format!(". If the quorum does have other voters, {COPY_FROM_VOTER}");
-            advice.push(Advice::CopyFromVoter);
-        }
         error.reason += &format!(". {last_resort}");
-        advice.push(way);
-        error.advising(advice)
+        error.advising([Advice::PutBack, Advice::AllowVote])
     }
 
     /// The highest epoch that this directory knows. Removed batches do not count: the checksum does not cover their
     /// epoch, so a flipped bit could produce an epoch that the quorum never reaches. This loses nothing, because an
     /// epoch is in quorum-state before its first batch is written.
-    fn newest_epoch(&self) -> Epoch {
+    pub(super) fn newest_epoch(&self) -> Epoch {
         let quorum = self.texts.quorum.as_ref().map(|quorum| quorum.epoch);
         let checkpoint = self.texts.checkpoint.as_ref().and_then(EpochIndex::last).map(|entry| entry.epoch);
         let kept = self.scan.epochs.last().map(|entry| entry.epoch);

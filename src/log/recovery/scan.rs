@@ -19,7 +19,7 @@ use crate::log::recovery::epochs::EpochRuns;
 use crate::log::recovery::{Cut, RecoveryError, RecoveryOptions};
 use crate::log::segment::Segment;
 use crate::log::snapshot::Snapshot;
-use crate::log::{Beginning, EpochIndex, FileName, FileRange, ProducerTable, SnapshotId};
+use crate::log::{Beginning, Cursor, EpochIndex, FileName, FileRange, ProducerTable, SnapshotId};
 use crate::record::{ControlRecord, HEADER_BYTES, RecordBatch};
 
 /// Reads the segments up to the end of the valid log, and collects the content of the batches.
@@ -188,16 +188,21 @@ impl Scan {
         self.segments.last().map_or(self.start(), Segment::end)
     }
 
-    /// Where a file is missing or empty: the end of the log before it, and the first offset after it. The file before the gap is
-    /// whole.
-    /// `None` until the end of the log is known.
-    pub fn gap(&self) -> Option<(Offset, Offset)> {
-        let stop = self.stop.as_ref().filter(|stop| stop.file == self.segments.len())?;
-        let before = self.segments.last()?;
-        let (_, length) = self.files[stop.file - 1];
-        let (next, _) = self.files[stop.file];
-        let is_whole = before.bytes() == length;
-        (is_whole && before.end() < next).then(|| (before.end(), next))
+    /// The place after the last valid batch.
+    pub fn cursor(&self) -> Cursor {
+        let after = |segment: &Segment| Cursor::new(segment.base(), segment.bytes(), segment.end());
+        self.segments.last().map_or(Cursor::start_of(self.start()), after)
+    }
+
+    /// The place of the last valid batch.
+    pub fn cursor_of_last(&self) -> Option<Cursor> {
+        let segment = self.segments.iter().rfind(|segment| segment.bytes() > 0)?;
+        Some(segment.cursor_before(Offset(segment.end().0 - 1)))
+    }
+
+    /// The base offset of the last segment file.
+    pub fn last_base(&self) -> Offset {
+        self.files.last().map_or(Offset::ZERO, |(base, _)| *base)
     }
 
     /// Continues as far as the supplied bytes allow. Returns `None` when the end of the log is known.

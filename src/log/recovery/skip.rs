@@ -3,7 +3,7 @@
 //! Their index files were synced before the snapshot got its name, and rebuilt ones before they got theirs. Of each segment only
 //! a few pieces are read. The piece behind the last index entry must lead to the next segment. The piece around the start of each
 //! epoch must confirm `leader-epoch-checkpoint`. The scan begins with the first segment for which a piece does not, or which has no
-//! `.timeindex`: the replica removes that file when it finds damage. Without its recovery point, a start skips nothing, because more
+//! `.timeindex`. Without its recovery point, a start skips nothing, because more
 //! may be damaged.
 
 use std::ops::Range;

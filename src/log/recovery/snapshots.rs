@@ -1,19 +1,17 @@
 //! Finds the newest valid snapshot, and decides whether the log continues it (R16).
 //!
-//! | the log | with other voters | the only voter |
-//! |---|---|---|
-//! | begins at the snapshot's end, or has its last record | stays | stays |
-//! | has lost records below the snapshot that were synced, or may have been | goes back to an older snapshot or to offset 0, and is cut at the damage | refuses to start |
-//! | the same, and the damage lies below every snapshot of a cleaned log | loses the segments up to the damage | refuses to start |
-//! | is damaged below the snapshot, and an operator has accepted the loss | loses the segments up to the damage | the same |
-//! | otherwise ends below the snapshot, or differs from it | is replaced by an empty log at the snapshot's end | the same |
-//! | is cleaned, and no valid snapshot reaches its start | is removed: synced data is missing | refuses to start |
+//! A hole ends the recovery before this decision, if a peer may fill it. The remaining cases are:
 //!
-//! A node that goes back fetches the later records from the leader again. Going on after the newest snapshot would be faster, but
-//! consumers would lose the older records as soon as that node leads.
+//! | the log | the result |
+//! |---|---|
+//! | begins at the snapshot's end, or has its last record | it stays |
+//! | is damaged below the snapshot, and is cleaned, or an operator has accepted the loss | it loses the segments up to the damage |
+//! | otherwise ends below the snapshot, or differs from it | it is replaced by an empty log at the snapshot's end |
+//! | is cleaned, and no valid snapshot reaches its start | it is removed: synced data is missing |
+//!
+//! The only voter refuses to start instead, if it would lose synced records.
 
 use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
 
 use bytes::Bytes;
 use litemap::LiteMap;
@@ -22,7 +20,7 @@ use crate::ids::Offset;
 use crate::log::recovery::advice::{Advice, Refused};
 use crate::log::recovery::loss::Synced;
 use crate::log::recovery::scan::Scan;
-use crate::log::recovery::{Phase, Recovery, RecoveryError};
+use crate::log::recovery::{Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
 use crate::log::{Beginning, Cleanup, FileName, FileRange, OwnProperties, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
@@ -73,11 +71,9 @@ pub(super) struct Search {
     pub discarded: Vec<Discarded>,
     /// Whether all segments are removed.
     pub replaces_log: bool,
-    /// The result of the first search while a second one looks for an older snapshot, and the reason for that.
-    going_back: Option<(FoundSnapshots, String)>,
 }
 
-/// The reason why synced data is missing although the log reaches the recovery point.
+/// The file that shows a loss although the log may reach the recovery point, and the reason.
 pub(super) type Missing = Option<(FileName, String)>;
 
 impl FoundSnapshots {
@@ -104,7 +100,7 @@ impl Search {
     pub fn new(files: &LiteMap<FileName, u64>, start: Offset, settings: SnapshotSettings) -> Search {
         let unread = snapshots_in(files).filter(|(id, _)| id.end >= start).collect();
         let found = FoundSnapshots::none(settings, start);
-        Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
+        Search { unread, found, discarded: Vec::new(), replaces_log: false }
     }
 
     /// Takes the bytes of the last requested range, and requests the next one. Of the snapshots before the newest valid one,
@@ -115,9 +111,6 @@ impl Search {
             if let Some(written) = self.read(id, &bytes)? {
                 self.found.files.insert(id, SnapshotFile { bytes: length, written });
             }
-        }
-        if self.unread.is_empty() {
-            self.end_going_back();
         }
         let most = if self.found.newest.is_some() { FIRST_BATCH_BYTES_MAX } else { u64::MAX };
         let range = |&(id, length): &(SnapshotId, u64)| FileRange {
@@ -157,39 +150,6 @@ impl Search {
     fn discard(&mut self, files: impl Iterator<Item = FileName>, reason: &str, is_damaged: bool) {
         self.discarded.extend(files.map(|file| Discarded { file, reason: reason.to_owned(), is_damaged }));
     }
-
-    /// Begins to search among the snapshots that end in this range. Returns false if there is none.
-    fn go_back(&mut self, ends: RangeInclusive<Offset>, newest: SnapshotId, reason: &str) -> bool {
-        let older = self.found.files.range(..newest).filter(|(id, _)| ends.contains(&id.end));
-        self.unread = older.map(|(id, file)| (*id, file.bytes)).collect();
-        if self.unread.is_empty() {
-            return false;
-        }
-        self.going_back = Some((self.found.clone(), reason.to_owned()));
-        (self.found.newest, self.found.files) = (None, BTreeMap::new());
-        true
-    }
-
-    /// Discards the snapshots after the older one, or returns to them if no older snapshot is valid.
-    fn end_going_back(&mut self) {
-        let Some((mut before, reason)) = self.going_back.take() else { return };
-        before.files.retain(|id, _| self.discarded.iter().all(|damaged| damaged.file != FileName::Snapshot(*id)));
-        match self.found.newest.as_ref().map(|older| older.id) {
-            Some(older) => {
-                let later = before.files.into_keys().filter(|id| *id > older);
-                self.discard(later.map(FileName::Snapshot), &reason, true);
-            }
-            None => self.found = before,
-        }
-    }
-
-    /// Goes on without any snapshot. Those of Kafka stay in the directory.
-    fn give_up(&mut self, reason: &str) {
-        let ids = std::mem::take(&mut self.found.files).into_keys();
-        if self.found.newest.take().is_some() && !self.found.is_kafkas {
-            self.discard(ids.map(FileName::Snapshot), reason, true);
-        }
-    }
 }
 
 impl Recovery {
@@ -198,19 +158,32 @@ impl Recovery {
         self.search.as_ref().map_or(&[], |search| &search.discarded)
     }
 
-    /// Reads the first voters of a dynamic quorum. A node that guessed them could lead alone.
-    pub(super) fn read_bootstrap(&mut self, bytes: &Bytes) -> Result<(), Refused> {
-        let (id, Some(search)) = (SnapshotId::BOOTSTRAP, &mut self.search) else { return Ok(()) };
-        let checkpoint = Snapshot::parse(id, bytes).map_err(|DecodeError { at, what, expected, found, .. }| {
-            let reason = format!(
-                "{what}: expected {expected}, found {found}. This file names the first voters. If the quorum has had a leader, \
-                 delete it: the log names the voters then"
-            );
-            let file = FileName::Snapshot(id);
-            RecoveryError { file, at: at as u64, reason }.advising([Advice::Delete(file)])
-        })?;
-        search.found.bootstrap = checkpoint.controls;
-        Ok(())
+    /// Reads the first voters of a dynamic quorum.
+    pub(super) fn read_bootstrap(&mut self, bytes: &Bytes) {
+        let (id, Some(search)) = (SnapshotId::BOOTSTRAP, &mut self.search) else { return };
+        match Snapshot::parse(id, bytes) {
+            Ok(checkpoint) => search.found.bootstrap = checkpoint.controls,
+            Err(DecodeError { at, what, expected, found, .. }) => {
+                let reason = format!("byte {at}: {what}: expected {expected}, found {found}");
+                self.texts.unusable.push((FileName::Snapshot(id), reason));
+            }
+        }
+    }
+
+    /// Refuses a damaged bootstrap checkpoint, unless the log has taken its place. A node that guessed the voters could lead alone.
+    pub(super) fn check_bootstrap(&self) -> Result<(), Refused> {
+        let file = FileName::Snapshot(SnapshotId::BOOTSTRAP);
+        let has_records = self.survey.end > Offset::ZERO
+            || self.texts.synced.may_include(Offset::ZERO)
+            || self.newest_snapshot().is_some();
+        let Some((_, reason)) = self.texts.unusable.iter().find(|(damaged, _)| *damaged == file && !has_records) else {
+            return Ok(());
+        };
+        let reason = format!(
+            "{reason}. This file names the first voters. If the quorum has had a leader, delete it: the node then gets the voters \
+             from the leader"
+        );
+        Err(RecoveryError { file, at: 0, reason }.advising([Advice::Delete(file)]))
     }
 
     pub(super) fn newest_snapshot(&self) -> Option<&Snapshot> {
@@ -228,52 +201,21 @@ impl Recovery {
         before
     }
 
-    /// Begins another scan if this one has shown that another start or no snapshot is needed. Returns whether it has.
+    /// Begins another scan after a damaged segment, if the snapshot replaces that segment. Returns whether it has.
     pub(super) fn scans_again(&mut self) -> bool {
         let is_only_voter = self.is_only_voter();
         let Some((id, search)) = self.newest_snapshot().map(|newest| newest.id).zip(self.search.as_mut()) else {
             return false;
         };
-        let (is_kept, plants) = (search.found.settings.cleanup == Cleanup::Keep, search.found.settings.plants);
-        let synced = match self.texts.synced {
-            Synced::Unknown if plants.contains(Plant::LostRecoveryPointSkipsDamage) => Synced::Unrecorded,
-            synced => synced,
-        };
-        let (start, end) = (self.scan.start(), self.scan.end());
-        let is_loss = synced.may_include(end);
-        if is_loss && (is_only_voter || self.scan.continues(id)) {
+        let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end) else { return false };
+        let is_loss = self.texts.synced.may_include(self.scan.end());
+        let may_lose = self.texts.synced == Synced::Unrecorded || search.found.settings.cleanup == Cleanup::Delete;
+        if !may_lose || is_loss && (is_only_voter || self.scan.continues(id)) {
             return false;
         }
-        let reason = format!("the log ends at {end}, and does not have the last record of snapshot {id}");
-        let fetches_again = is_loss && !search.found.is_kafkas && segments_in(&self.files).next().is_some();
-        if fetches_again && search.go_back(start..=end, id, &reason) {
-            self.phase = Phase::Snapshots;
-            return true;
-        }
-        // An earlier start has given up its own snapshots with the lost records, but has left those of Kafka.
-        let awaits_records = search.found.is_kafkas && self.texts.marker.is_some();
-        let has_had_records = end > Offset::ZERO || synced.may_include(Offset::ZERO) || awaits_records;
-        // Kafka replaces such a log. If all its voters have one, no leader could refill it.
-        let is_left_by_kafka = search.found.is_kafkas && synced == Synced::Unrecorded;
-        let may_refill = fetches_again || (is_kept && has_had_records && !is_only_voter && !is_left_by_kafka);
-        let refills_from_zero = may_refill && start == Offset::ZERO;
-        if let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end)
-            && (synced == Synced::Unrecorded || !is_kept && !refills_from_zero)
-        {
-            let why = format!("snapshot {id} replaces it ({why})");
-            let below = segments_in(&self.files).filter(|base| (start..next).contains(base));
-            search.discard(below.map(FileName::Segment), &why, true);
-            self.begin_scan(next);
-            return true;
-        }
-        if self.scan.continues(id) || !refills_from_zero {
-            return false;
-        }
-        if id.end > self.scan.end() && self.texts.marker.is_none() {
-            self.missing = Some((FileName::Snapshot(id), reason.clone()));
-        }
-        search.give_up(&reason);
-        self.begin_scan(Offset::ZERO);
+        let below = segments_in(&self.files).filter(|base| (self.scan.start()..next).contains(base));
+        search.discard(below.map(FileName::Segment), &format!("snapshot {id} replaces it ({why})"), true);
+        self.begin_scan(next);
         true
     }
 

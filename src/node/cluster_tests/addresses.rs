@@ -17,8 +17,7 @@ impl Stage {
             _ => {
                 let (mut config, directory, keys) = (host.config.clone(), host.directory.copy(), host.keys.clone());
                 config.advertised[0].endpoint.port = port;
-                let (ports, voters) = (vec![port], host.voters);
-                let clone = Host { config, directory, node: None, ports, voters, keys, is_loss_accepted: false };
+                let clone = Host { voters: host.voters, ..Host::new(config, directory, keys, port) };
                 self.hosts.insert(port.into(), clone);
             }
         }
@@ -27,7 +26,7 @@ impl Stage {
 
     /// The running node that a new connection reaches.
     pub(super) fn resolve(&mut self, endpoint: &Endpoint, purpose: Purpose) -> Option<u32> {
-        let mut running = self.hosts.iter().filter(|(_, host)| host.node.is_some());
+        let mut running = self.hosts.iter().filter(|(_, host)| host.node.is_some() || host.standstill.is_some());
         let found = match &*endpoint.host {
             NAME if self.network.lucky_probes.is_some_and(|left| left == 0 || purpose != Purpose::Probe) => None,
             NAME => {

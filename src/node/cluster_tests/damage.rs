@@ -1,4 +1,5 @@
 //! Tries every case of damage once: each harm of each file, for one voter and for three, static and dynamic, with and without cleaning.
+//! With three voters, each case also runs with a damaged batch on one other node, and on both.
 //!
 //! Each case must keep the rule of [`crate::node::start`], and each advice of a refusal is followed. `tests/golden/damage.txt` has the
 //! ending of each case, and `tests/server/damage.rs` compares real processes with it. The test takes a sample, unless
@@ -15,9 +16,10 @@ use bytes::Bytes;
 
 use crate::ids::{Offset, ReplicaId};
 use crate::log::{Advice, Cleanup, FileName, Kept, SnapshotId, SnapshotSettings};
+use crate::node::Node;
+use crate::node::cluster_tests::Stage;
 use crate::node::cluster_tests::harms::{Harm, harms_of};
-use crate::node::cluster_tests::{Stage, Started};
-use crate::node::start::Refusal;
+use crate::node::start::{AtHole, Refusal};
 use crate::raft::RoleKind;
 use crate::record::{Batches, RecordBatch};
 use crate::sim::panics::panic_message;
@@ -54,12 +56,15 @@ struct Setup {
     voters: u32,
     quorum: &'static str,
     cleanup: Cleanup,
+    /// The number of other voters that have a damaged batch, too.
+    damaged_peers: u32,
 }
 
 fn cases() -> Vec<(Setup, String, FileName, Harm)> {
     let mut cases = Vec::new();
-    for (voters, quorum) in [(1, "static"), (1, "dynamic"), (3, "static"), (3, "dynamic")] {
-        for setup in [Cleanup::Keep, Cleanup::Delete].map(|cleanup| Setup { voters, quorum, cleanup }) {
+    let sizes = [(1, 0), (3, 0), (3, 1), (3, 2)].into_iter();
+    for ((voters, damaged_peers), quorum) in sizes.flat_map(|size| [(size, "static"), (size, "dynamic")]) {
+        for setup in [Cleanup::Keep, Cleanup::Delete].map(|cleanup| Setup { voters, quorum, cleanup, damaged_peers }) {
             let files = setup.stopped().intact;
             for (&file, content) in files.iter().filter(|(_, content)| !content.is_empty()) {
                 let role = role_of(file, &files);
@@ -90,7 +95,10 @@ fn role_of(file: FileName, files: &BTreeMap<FileName, Vec<u8>>) -> String {
 
 impl Setup {
     fn name(self) -> String {
-        format!("{} {} {}", self.voters, self.quorum, if self.cleanup == Cleanup::Keep { "keep" } else { "delete" })
+        let cleanup = if self.cleanup == Cleanup::Keep { "keep" } else { "delete" };
+        let damaged =
+            if self.damaged_peers > 0 { format!(", {} damaged", self.damaged_peers + 1) } else { String::new() };
+        format!("{} {} {cleanup}{damaged}", self.voters, self.quorum)
     }
 
     /// A quorum with two epochs, several segments and two snapshots. Its last voter has stopped.
@@ -132,7 +140,25 @@ impl Case {
     fn damaged(setup: Setup, file: FileName, harm: &Harm) -> Damaged {
         let mut case = setup.stopped();
         case.set(file, harm.1.as_deref());
+        if setup.damaged_peers > 0 {
+            (1..setup.voters).for_each(|id| case.stop(id));
+            (1..=setup.damaged_peers).for_each(|id| case.damage_peer(id));
+            (1..setup.voters).for_each(|id| drop(case.stage.start(id)));
+        }
         Damaged { case, file }
+    }
+
+    /// Flips a bit in a late batch, which is another one on each peer.
+    fn damage_peer(&mut self, id: u32) {
+        let directory = &mut self.stage.hosts.get_mut(&id).expect("a node").directory;
+        let (files, own) = (directory.contents(), batches_in(&self.intact));
+        let batch = &own[own.len() - 1 - id as usize];
+        let (header, mut segments) =
+            (batch.encode_header(), files.iter().filter(|(file, _)| matches!(file, FileName::Segment(_))));
+        let place = segments
+            .find_map(|(file, bytes)| Some((*file, bytes.windows(header.len()).position(|it| *it == header[..])?)));
+        let (file, at) = place.expect("the peer has that batch");
+        directory.flip(file, at + header.len());
     }
 
     fn set(&mut self, file: FileName, content: Option<&[u8]>) {
@@ -166,20 +192,27 @@ impl Case {
         self.stage.kill(id);
     }
 
-    /// Starts the last voter. A refusal must change no file, and a start must set aside each intact batch that it removes.
-    fn start(&mut self) -> Result<Started, Refusal> {
+    /// Starts the last voter, and lets it repair its files. A refusal must change no file, and a start must set aside each intact
+    /// batch that it removes.
+    fn start(&mut self) -> Result<(), Refusal> {
         let before = self.files();
         self.stage.shown.clear();
         let started = self.stage.start(self.setup.voters);
         let after = self.files();
-        let started = started.inspect_err(|_| assert!(after == before, "a refusal has changed a file"))?;
         for (file, content) in before.iter().filter(|(file, _)| matches!(file, FileName::Segment(_))) {
             let is_unchanged = after.get(file).is_some_and(|left| left.starts_with(content));
-            let is_aside = started.aside.iter().any(|aside| aside.file == *file && aside.kept != Kept::Nothing);
+            let is_aside = started.iter().flatten().any(|aside| aside.file == *file && aside.kept != Kept::Nothing);
             assert!(is_unchanged || is_aside || content.iter().all(|byte| *byte == 0), "{file} is destroyed");
         }
         self.stage.wait(SETTLES_WITHIN);
-        Ok(started)
+        if self.stage.hosts[&self.setup.voters].node.is_some() {
+            return Ok(());
+        }
+        let stands_still = self.stage.hosts[&self.setup.voters].standstill.is_some();
+        assert!(self.setup.voters == 1 || !stands_still, "a node with peers does not heal:\n{}", self.stage.shown);
+        assert!(self.files() == before, "a refusal has changed a file");
+        self.stage.kill(self.setup.voters);
+        started.map(drop)
     }
 
     /// The node must be a voter again, and take part in a commit.
@@ -217,29 +250,28 @@ struct Damaged {
 }
 
 impl Damaged {
-    /// Starts the node, and again if it advises that. Returns the words for that advice too.
-    fn start_as_advised(&mut self) -> (Result<Started, Refusal>, &'static str) {
-        let started = self.case.start();
-        if started.is_err() || !self.case.stage.shown.contains("finds damage at") {
-            return (started, "");
-        }
-        self.case.stop(self.case.setup.voters);
-        (self.case.start(), "advises a restart, and then ")
+    /// Starts the node. The only voter cannot repair an old segment that it has skipped, and an operator then finds that damage.
+    fn start(&mut self) -> Result<(), Refusal> {
+        self.case.start()?;
+        let id = self.case.setup.voters;
+        let waits = self.case.stage.hosts[&id].node.as_ref().and_then(Node::repair_wait);
+        let Some(wait) = waits else { return Ok(()) };
+        assert!(id == 1, "{wait}");
+        self.case.stop(id);
+        self.case.stage.hosts.get_mut(&id).expect("a node").at_hole =
+            AtHole::StandStill { reads_from: Some(wait.offsets.start) };
+        self.case.start()
     }
 
     fn ending(mut self, harm: &Harm) -> String {
-        let (started, advised) = self.start_as_advised();
-        let ending = match started {
-            Ok(started) => {
-                let lacks = self.assert_is_repaired();
-                format!("{}{lacks}", if started.has_lost_records { "fetches again" } else { "goes on" })
-            }
-            Err(refusal) => {
-                let ways = refusal.advice().into_iter().map(|advice| self.follow(advice, &refusal, harm));
-                format!("refuses: {}", ways.collect::<Vec<_>>().join(", or "))
-            }
-        };
-        format!("{advised}{ending}")
+        if let Err(refusal) = self.start() {
+            let ways = refusal.advice().into_iter().map(|advice| self.follow(advice, &refusal, harm));
+            return format!("needs an operator: {}", ways.collect::<Vec<_>>().join(", or "));
+        }
+        let has_said = |words| self.case.stage.shown.contains(&format!("n{} {words}", self.case.setup.voters));
+        let ending = if has_said("stands still") || has_said("has repaired") { "repairs" } else { "goes on" };
+        let vote = if self.case.stage.shown.contains("has lost records") { ", and earns its vote back" } else { "" };
+        format!("{ending}{}{vote}", self.assert_is_repaired())
     }
 
     /// Returns further words if the node lacks old records, which only a node that cleans its log may.
@@ -254,37 +286,28 @@ impl Damaged {
         let may_lack_below = snapshots.max().filter(|_| self.case.setup.cleanup == Cleanup::Delete);
         assert!(restored_from <= may_lack_below.unwrap_or_default(), "lacks records below {restored_from}");
         self.case.stop(self.case.setup.voters);
-        let (again, advised) = self.start_as_advised();
-        let is_sound = again.is_ok_and(|started| !started.has_lost_records) && advised.is_empty();
-        assert!(
-            is_sound && !self.case.stage.shown.contains("rebuilds"),
-            "the damage is left:\n{}",
-            self.case.stage.shown
-        );
+        let is_started = self.start().is_ok();
+        let shown = &self.case.stage.shown;
+        let signs = ["stands still", "has lost records", "finds damage", "rebuilds"];
+        assert!(is_started && !signs.iter().any(|sign| shown.contains(sign)), "the damage is left:\n{shown}");
         if restored_from > Offset::ZERO { " without its oldest records" } else { "" }
     }
 
     /// Follows one advice in a new run of this case, and returns its name.
     fn follow(&self, advice: Advice, refusal: &Refusal, harm: &Harm) -> String {
         let mut run = Case::damaged(self.case.setup, self.file, harm);
-        assert!(run.start_as_advised().0.is_err(), "a case replays");
+        assert!(run.start().is_err(), "a case replays");
         let name = |file: FileName| role_of(file, &self.case.intact);
         let words = match advice {
             Advice::PutBack => {
                 run.case.set(self.file, Some(&self.case.intact[&self.file]));
                 "put it back".to_owned()
             }
-            // The advice is only for a quorum with other voters.
-            Advice::CopyFromVoter if self.case.setup.voters == 1 => return "copy from another voter".to_owned(),
-            Advice::CopyFromVoter => {
-                run.replace_directory();
-                "copy from the leader".to_owned()
-            }
             Advice::AllowVote => {
-                run.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node").is_loss_accepted = true;
+                run.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node").at_hole = AtHole::AcceptLoss;
                 "accept a loss".to_owned()
             }
-            Advice::Delete(file) | Advice::AcceptLoss(file) => {
+            Advice::Delete(file) => {
                 let text = refusal.to_string();
                 assert!(text.contains(&file.to_string()), "{text}");
                 run.case.set(file, None);
@@ -292,29 +315,18 @@ impl Damaged {
                 if text.contains("kraftbed.log.cleanup=keep") {
                     directory.settings.cleanup = Cleanup::Keep;
                 }
-                format!(
-                    "{} {}",
-                    if advice == Advice::Delete(file) { "delete" } else { "accept a loss without" },
-                    name(file)
-                )
+                format!("delete {}", name(file))
             }
         };
-        run.start_as_advised().0.unwrap_or_else(|again| panic!("after {advice:?}: {again}"));
+        run.start().unwrap_or_else(|again| panic!("after {advice:?}: {again}"));
         match advice {
-            Advice::AcceptLoss(_) | Advice::AllowVote => {
+            Advice::AllowVote => {
                 assert_keeps_what_it_says(&refusal.to_string(), &run.case.stage.shown);
                 run.case.assert_serves();
             }
             _ => drop(run.assert_is_repaired()),
         }
         words
-    }
-
-    /// Gives the last voter an empty directory. In a dynamic quorum, its new key replaces the old one by itself.
-    fn replace_directory(&mut self) {
-        let host = self.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node");
-        host.keys.push(host.directory.wipe(1, &host.config.raft.voters));
-        host.voters.auto_join = true;
     }
 }
 

@@ -6,10 +6,10 @@ use bytes::Bytes;
 
 use crate::ids::{DirectoryId, Endpoint, Epoch, ReplicaId, ReplicaKey, uuid_to_text};
 use crate::log::{
-    Aside, CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Kept, Layout, MetaProperties, QuorumState,
+    Aside, CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Kept, Lack, Layout, MetaProperties, QuorumState,
     SnapshotSettings, file,
 };
-use crate::node::start::{self, Decision, Machine, Refusal, StartSettings};
+use crate::node::start::{self, Decision, Machine, ReadError, Refusal, StartSettings};
 use crate::prng::Prng;
 use crate::raft::VoterSet;
 use crate::record::VoterRecord;
@@ -101,7 +101,11 @@ impl Directory {
         let (completion, _) = start::prepare(settings, self.meta.directory_id, &files, self);
         completion.into_iter().for_each(|op| drop(self.carry_out(op)));
         let decided = start::decide(settings.clone(), &self.disk.listing(), self, prng, wall);
-        let decision = decided.inspect_err(|refusal| *lines += &format!("does not start: {refusal}\n"))?;
+        let decision = decided.inspect_err(|refusal| match refusal.hole() {
+            Some(hole) if hole.lack == Lack::Beginning => *lines += "stands still without the beginning of its log\n",
+            Some(hole) => *lines += &format!("stands still at offset {}\n", hole.cursor.offset),
+            None => *lines += &format!("does not start: {refusal}\n"),
+        })?;
         let (repairs, recovered, found) =
             (&decision.repairs, &decision.ready.recovered, &decision.ready.recovered.snapshots);
         repairs.cleaning.iter().chain(&repairs.operations).for_each(|op| drop(self.carry_out(op.clone())));
@@ -144,8 +148,14 @@ impl Directory {
         self.carry_out(FileOp::Sync { file });
     }
 
+    pub(super) fn cut(&mut self, file: FileName, length: u64) {
+        self.carry_out(FileOp::Truncate { file, length });
+        self.carry_out(FileOp::Sync { file });
+    }
+
     pub(super) fn remove(&mut self, file: FileName) {
         self.carry_out(FileOp::Remove { file });
+        self.carry_out(FileOp::SyncDirectory(file.directory()));
     }
 
     pub(super) fn vote_for_itself(&mut self) {
@@ -214,7 +224,7 @@ impl Directory {
 }
 
 impl Machine for Directory {
-    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
+    fn read(&mut self, range: FileRange) -> Result<Bytes, ReadError> {
         Ok(self.disk.read(range))
     }
 

@@ -13,6 +13,7 @@ use crate::node::Input;
 use crate::node::cluster_tests::Stage;
 use crate::node::cluster_tests::voters::{outcome_words, update_words};
 use crate::node::output::{Output, Purpose};
+use crate::node::start::AtHole;
 use crate::protocol::codec::encode_request;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::message::VoterChange;
@@ -97,6 +98,12 @@ impl Network {
         }
     }
 
+    /// Closes the connections of a node, which hears nothing more of them.
+    pub(super) fn forget(&mut self, id: u32) {
+        self.disconnect(id);
+        self.inputs.retain(|(to, _)| *to != id);
+    }
+
     /// The node's attempts to connect since the last call, in words.
     pub(super) fn take_attempts(&mut self, id: u32) -> String {
         let attempts = self.attempts.remove(&id).unwrap_or_default();
@@ -145,9 +152,19 @@ impl Stage {
     pub(super) fn settle(&mut self) {
         while let Some((id, input)) = self.network.inputs.pop_front() {
             let mut out = Vec::new();
-            if let Some(node) = self.hosts.get_mut(&id).and_then(|host| host.node.as_mut()) {
-                node.handle(self.network.clock(), input, &mut out);
-                self.carry_out(id, out);
+            let Some(host) = self.hosts.get_mut(&id) else { continue };
+            let Some(node) = &mut host.node else {
+                self.step_standstill(id, input);
+                continue;
+            };
+            node.handle(self.network.clock(), input, &mut out);
+            let next_start = node.take_next_start();
+            self.carry_out(id, out);
+            if next_start.is_some() {
+                self.kill(id);
+                self.network.forget(id);
+                self.hosts.entry(id).and_modify(|host| host.at_hole = AtHole::StandStill { reads_from: next_start });
+                drop(self.start(id));
             }
         }
     }
@@ -156,7 +173,7 @@ impl Stage {
         let until = self.network.now + duration;
         loop {
             self.settle();
-            let deadlines = self.hosts.iter().filter_map(|(&id, host)| Some((host.node.as_ref()?.deadline()?, id)));
+            let deadlines = self.hosts.iter().filter_map(|(&id, host)| Some((host.deadline()?, id)));
             let Some((deadline, id)) = deadlines.min().filter(|due| due.0 <= until) else { break };
             self.network.now = self.network.now.max(deadline);
             self.network.inputs.push_back((id, Input::Tick));
@@ -229,15 +246,16 @@ impl Stage {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
                 }
                 Output::Note(Note::Diverged { keep }) => lines.push(format!("has diverged, and keeps {keep}")),
+                Output::Waits(wait) => lines.push(format!("says: {wait}")),
                 Output::Stopped => self.kill(id),
                 Output::Conflict(conflict) => lines.push(conflict_words(conflict)),
                 Output::SnapshotNote(note) => lines.push(words(note)),
                 _ => {}
             }
         }
-        // A refused offer or address is repeated after each pause.
+        // A refused offer or address, and a wait, are repeated after each pause.
         for line in lines.into_iter().map(|line| format!("n{id} {line}")) {
-            if !line.contains("refuses") || !self.shown.contains(&line) {
+            if !(line.contains("refuses") || line.contains("says:")) || !self.shown.contains(&line) {
                 writeln!(self.shown, "{line}").expect("a string grows");
             }
         }
@@ -268,6 +286,7 @@ fn words(note: SnapshotNote) -> String {
         SnapshotNote::Restored { id, .. } => format!("restores its state from {id}"),
         SnapshotNote::Cleaned { start } => format!("cleans below {start}"),
         SnapshotNote::KeepsLog { id } => format!("refuses {id}, and keeps its log"),
+        SnapshotNote::Repaired { base } => format!("has repaired {base}.log"),
         SnapshotNote::Damaged { from } => format!("finds damage at {from}"),
         SnapshotNote::DamagedSnapshot { id, .. } => format!("finds damage in snapshot {id}"),
         SnapshotNote::IndexesRebuilt { base } => format!("rebuilds the indexes of {base}.log"),

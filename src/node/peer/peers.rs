@@ -27,10 +27,11 @@ use crate::ids::{Endpoint, ReplicaId, ReplicaKey};
 use crate::log::LogIdentity;
 use crate::node::output::{Output, Purpose};
 use crate::node::peer::listener_calls;
+use crate::node::repair::message::{CopyRequest, CopyResponse};
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::translate;
-use crate::node::wire::{answers, fetch_snapshot, log_tag, voter_changes};
+use crate::node::wire::{answers, copy, fetch_snapshot, log_tag, voter_changes};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
@@ -53,6 +54,8 @@ pub(crate) enum Body {
     Change(VoterChange),
     /// About listeners.
     Listeners(listener_calls::ListenerRequest),
+    /// For the copy of a damaged batch.
+    Copy(CopyRequest),
 }
 
 /// The outcome of a request, with one variant for each of [`Body`].
@@ -63,15 +66,18 @@ pub(crate) enum PeerResponse {
     Probed(CallId, Box<Result<ProbeAnswer, CallError>>),
     Changed(Result<ChangeOutcome, CallError>),
     Listeners(Result<listener_calls::ListenerResponse, CallError>),
+    Copy(Box<Result<CopyResponse, CallError>>),
 }
 
-/// The purpose of a connection. The replica has one to each peer, and one for each probe; the others lead to the leader.
+/// The purpose of a connection. The replica has one to each peer, and one for each probe. A repair has one to the peer that it
+/// asks. The others lead to the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lane {
     Replica,
     Probe(CallId),
     Listeners,
     Changes,
+    Repair,
 }
 
 /// The destinations that this node has sent requests to, with their connections.
@@ -146,6 +152,7 @@ impl Peers {
                 peer.link = Some((connection, Outbound::Connecting));
                 let purpose = match (peer.lane, peer.to.replica) {
                     (Lane::Probe(_), _) => Purpose::Probe,
+                    (Lane::Repair, _) => Purpose::Repair,
                     (_, Some(key)) => Purpose::Replica(key.id),
                     (_, None) => Purpose::Bootstrap,
                 };
@@ -181,9 +188,8 @@ impl Peers {
 
     /// Closes the connections of probes and to bootstrap servers, unless the replica awaits an answer there.
     pub(crate) fn close_unused(&mut self, is_awaited: impl Fn(CallId) -> bool, out: &mut Vec<Output>) {
-        for peer in
-            self.peers.iter_mut().filter(|peer| matches!(peer.lane, Lane::Probe(_)) || peer.to.replica.is_none())
-        {
+        let is_bootstrap = |peer: &Peer| peer.lane == Lane::Replica && peer.to.replica.is_none();
+        for peer in self.peers.iter_mut().filter(|peer| matches!(peer.lane, Lane::Probe(_)) || is_bootstrap(peer)) {
             if !peer.call.as_ref().and_then(|call| call.body.id()).is_some_and(&is_awaited) {
                 peer.close(out);
             }
@@ -343,7 +349,8 @@ impl Peers {
             ..=2 => ApiVersionsRequest::default(),
             _ => ApiVersionsRequest::default()
                 .with_client_software_name(StrBytes::from_static_str(env!("CARGO_PKG_NAME")))
-                .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION"))),
+                .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")))
+                .with_unknown_tagged_fields(names.address.as_ref().map(copy::address_field).unwrap_or_default()),
         };
         let frame = codec::encode_request(Api::ApiVersions, version, correlation, &names.client, &body);
         self.peers[index].link = Some((connection, Outbound::Negotiating { version, correlation }));
@@ -427,7 +434,7 @@ impl Body {
     fn id(&self) -> Option<CallId> {
         match self {
             Body::Replica(id, _) | Body::Snapshot(id, _) | Body::Probe(id, _) => Some(*id),
-            Body::Change(_) | Body::Listeners(_) => None,
+            Body::Change(_) | Body::Listeners(_) | Body::Copy(_) => None,
         }
     }
 
@@ -435,6 +442,7 @@ impl Body {
         match self {
             Body::Listeners(_) => Lane::Listeners,
             Body::Change(_) => Lane::Changes,
+            Body::Copy(_) => Lane::Repair,
             Body::Replica(..) | Body::Snapshot(..) => Lane::Replica,
             Body::Probe(id, _) => Lane::Probe(*id),
         }
@@ -455,6 +463,10 @@ impl Body {
                 let version = common.version(voter_changes::api_of(change)?)?;
                 Some((version, voter_changes::write_request(change, version, correlation, names)?))
             }
+            Body::Copy(request) => {
+                let version = common.version(Api::Fetch)?;
+                Some((version, copy::write_request(request, version, correlation, names)?))
+            }
             Body::Snapshot(_, request) => {
                 let version = common.version(Api::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
@@ -469,6 +481,7 @@ impl Body {
             Body::Snapshot(id, _) => PeerResponse::Snapshot(id, Box::new(Err(error))),
             Body::Probe(id, _) => PeerResponse::Probed(id, Box::new(Err(error))),
             Body::Change(_) => PeerResponse::Changed(Err(error)),
+            Body::Copy(_) => PeerResponse::Copy(Box::new(Err(error))),
         }
     }
 
@@ -491,6 +504,9 @@ impl Body {
             Body::Change(change) => {
                 let api = voter_changes::api_of(change).expect("invariant: a change that was sent has an API");
                 PeerResponse::Changed(Ok(voter_changes::read_response(api, version, rest)?))
+            }
+            Body::Copy(asked) => {
+                PeerResponse::Copy(Box::new(Ok(copy::read_response(rest, version, asked.epoch, names)?)))
             }
             Body::Listeners(call) => PeerResponse::Listeners(Ok(call.read(version, rest)?)),
         })

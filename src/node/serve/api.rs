@@ -19,6 +19,7 @@ use crate::node::serve::fetch;
 use crate::node::serve::offsets;
 use crate::node::serve::produce;
 use crate::node::serve::usual_frames;
+use crate::node::wire::copy;
 use crate::node::wire::log_tag;
 use crate::node::wire::names::LeaderAt;
 use crate::node::wire::peer_request::DecodedFrame;
@@ -54,6 +55,11 @@ pub(crate) fn serve(
                 return Ok(raft(cx, ticket, frame, Ok(limited(cx, Request::Fetch(fetch)))));
             }
             let asked: FetchRequest = cx.decode(&schema::FETCH_REQUEST, frame)?;
+            match copy::read_request(&asked, cx.caller.version, cx.names) {
+                Some(Ok(request)) => return Ok(Handled::Copy(request)),
+                Some(Err(refused)) => return Ok(raft(cx, ticket, frame, Err(refused))),
+                None => {}
+            }
             match translate::fetcher(&asked, cx.caller.version) {
                 Fetcher::Replica => {
                     let request = translate::fetch(&asked, cx.caller.version, cx.names);
@@ -116,12 +122,17 @@ pub fn unknown_api_versions(correlation: i32) -> Frame {
     codec::encode_response(Api::ApiVersions, 0, correlation, &body.with_api_keys(vec![range]))
 }
 
-fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
+/// The supported versions of all APIs, without any feature.
+pub(crate) fn all_versions() -> ApiVersionsResponse {
     let ranges = OFFERS.iter().map(|offer| {
         let range = ApiVersion::default().with_api_key(offer.api.key());
         range.with_min_version(offer.min).with_max_version(offer.max)
     });
-    let mut response = ApiVersionsResponse::default().with_api_keys(ranges.collect());
+    ApiVersionsResponse::default().with_api_keys(ranges.collect())
+}
+
+fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
+    let mut response = all_versions();
     let name = || translate::text(KRAFT_VERSION);
     // KAFKA-17011: clients of version 3 fail on a range that begins at 0.
     let from = if cx.config.raft.plants.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };

@@ -9,6 +9,7 @@ use kafka_protocol::messages::{BrokerId, FetchResponse, ListOffsetsResponse, Pro
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId};
 use crate::node::Config;
 use crate::node::peer::listeners::Listeners;
+use crate::node::repair::message::CopyRequest;
 use crate::node::serve::times::TimeIndex;
 use crate::node::wire::names::{LeaderAt, Names};
 use crate::protocol::connection::Slot;
@@ -132,6 +133,8 @@ pub(crate) enum Handled {
     Reply(OutgoingResponse),
     /// The replica must answer this input first.
     Wait(PendingResponse, Input),
+    /// A damaged peer asks for a copy, which the node reads without the replica.
+    Copy(CopyRequest),
     /// The request is answered, and this voter has reported these listeners.
     Learned(OutgoingResponse, ReplicaId, Vec<Listener>),
 }

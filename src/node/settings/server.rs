@@ -6,6 +6,7 @@ use crate::node::node::kafka::{KafkaWrites, PROTECT_KEY};
 use crate::node::settings::listeners::Listening;
 use crate::node::settings::roles::Roles;
 use crate::node::settings::{ServerConfig, Settings, SettingsError};
+use crate::node::start::AtHole;
 use crate::node::start::StartSettings;
 use crate::raft::VoterSettings;
 
@@ -46,7 +47,7 @@ impl ServerConfig {
             names_cluster: self.names_cluster,
             directory_id: None,
             is_staggered: true,
-            is_loss_accepted: false,
+            at_hole: AtHole::default(),
         }
     }
 }

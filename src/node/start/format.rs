@@ -4,7 +4,7 @@ use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
 use crate::log::{FileName, FileOp, FileRange, Layout, MetaProperties, QuorumState};
 use crate::node::Config;
-use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
+use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings, meta};
 
 /// The operations that format an unused directory, or give an id to one that has none, and the lines to log after them.
 /// `random_id` counts unless the user has chosen an id.
@@ -20,7 +20,15 @@ pub(crate) fn prepare(
         // Kafka 3.3 to 3.6 formatted directories without an id.
         let text = machine.read(small_file(FileName::MetaProperties)).unwrap_or_default();
         let told = Severity::Info.line(SOURCE, format!("{root} had no directory.id and is given {id}"));
-        return Layout::complete(&text, id).map(|operations| (operations, vec![told])).unwrap_or_default();
+        let completed = Layout::complete(&text, id).map(|operations| (operations, vec![told]));
+        let rewritten = || {
+            let what = format!(
+                "meta.properties of {root} was damaged or missing. The node keeps its log, takes directory.id {id}, and does not \
+                 vote until it has a leader's records"
+            );
+            Some((meta::rewrite(settings, id, files, machine)?, vec![Severity::Warn.line(SOURCE, what)]))
+        };
+        return completed.or_else(rewritten).unwrap_or_default();
     }
     // Kafka's test server formats by itself, too. A random id is a key that has never voted, but a static list has no keys.
     let is_new = settings.directory_id.is_none() && config.raft.voters.is_empty();

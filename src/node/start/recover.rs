@@ -8,7 +8,8 @@ use crate::log::{
     Recovery, SnapshotId, Writer,
 };
 use crate::node::applied::AppliedState;
-use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
+use crate::node::start::{AtHole, Line, Machine, Refusal, Severity, StartSettings, read_around_errors};
+use crate::plant::Plant;
 use crate::raft::{VoterSet, voters_found};
 use crate::record::Batches;
 use crate::time::Timestamp;
@@ -25,6 +26,8 @@ pub struct Repairs {
     pub discarded: Vec<Discarded>,
     /// The lines to log after the last operation.
     pub lines: Vec<Line>,
+    /// The number of records that the log loses by the operations.
+    pub records_given_up: u64,
 }
 
 /// The state of a directory after its repairs.
@@ -71,7 +74,7 @@ pub(crate) fn recorded_voters(
     files: &[(FileName, u64)],
     machine: &mut impl Machine,
 ) -> Option<VoterSet> {
-    let mut recovery = begin(settings, files);
+    let mut recovery = Recovery::new(files, settings.recovery_options(), settings.snapshots);
     recovery.assume_other_voters();
     let (_, Repaired { recovered, .. }) = run(recovery, machine).ok()?;
     let history = voters_found(&settings.config.raft, &recovered);
@@ -94,8 +97,17 @@ impl StartSettings {
 
 fn begin(settings: &StartSettings, files: &[(FileName, u64)]) -> Recovery {
     let mut recovery = Recovery::new(files, settings.recovery_options(), settings.snapshots);
-    if settings.is_loss_accepted {
-        recovery.accept_loss();
+    match settings.at_hole {
+        AtHole::StandStill { .. } if settings.snapshots.plants.contains(Plant::DamageCutsLog) => {}
+        AtHole::StandStill { reads_from } => {
+            recovery.stop_at_holes();
+            reads_from.into_iter().for_each(|offset| recovery.read_from(offset));
+        }
+        AtHole::Cut => recovery.read_from(Offset::ZERO),
+        AtHole::AcceptLoss => {
+            recovery.accept_loss();
+            recovery.read_from(Offset::ZERO);
+        }
     }
     recovery
 }
@@ -105,20 +117,16 @@ fn run(mut recovery: Recovery, machine: &mut impl Machine) -> Result<(Repairs, R
     let mut repairs = Repairs::default();
     loop {
         match recovery.next_demand().map_err(Refusal::Recovery)? {
-            Demand::Read(range) => match machine.read(range) {
+            Demand::Read(range) => match read_around_errors(machine, range) {
                 Ok(bytes) => recovery.supply(bytes),
                 Err(_) if follows_from_log(range.file) => recovery.supply(Default::default()),
-                Err(error) => return Err(Refusal::unreadable(range, &error)),
+                Err(error) => return Err(Refusal::unreadable(range, &error.words)),
             },
             Demand::File(operation) => repairs.operations.push(operation),
             Demand::Finished => break,
         }
     }
-    // The repairs would remove the later files. If an operator has compressed the same file on all nodes, no node would have
-    // their records then.
-    if let Some((from, next)) = recovery.missing_file().filter(|_| !recovery.assumes_other_voters()) {
-        return Err(Refusal::MissingFile { file: FileName::Segment(from), next });
-    }
+    repairs.records_given_up = recovery.records_given_up();
     (repairs.aside, repairs.discarded) = (recovery.aside().to_vec(), recovery.discarded().to_vec());
     let (recovered, layout) = recovery.finish();
     Ok((repairs, Repaired { recovered, layout }))
@@ -153,7 +161,8 @@ fn is_only_voter(settings: &StartSettings, Repaired { recovered, .. }: &Repaired
 
 /// Refuses to cut a log that Kafka uses too, unless a leader will give the records back.
 fn keep_kafkas_log(settings: &StartSettings, Repaired { recovered, .. }: &Repaired) -> Result<(), Refusal> {
-    let is_kept = recovered.snapshots.is_kafkas && recovered.recovering.is_none() && !settings.is_loss_accepted;
+    let is_kept =
+        recovered.snapshots.is_kafkas && recovered.recovering.is_none() && settings.at_hole != AtHole::AcceptLoss;
     let cut = recovered.cuts.iter().find(|cut| matches!(cut.file, FileName::Segment(_)));
     cut.filter(|_| is_kept).map_or(Ok(()), |cut| Err(Refusal::kafkas_log(cut)))
 }

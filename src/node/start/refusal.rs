@@ -3,8 +3,8 @@
 use std::fmt;
 use std::path::PathBuf;
 
-use crate::ids::{DirectoryId, Offset, ReplicaId};
-use crate::log::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Cut, FileName, FileRange, RecoveryError, Refused};
+use crate::ids::{DirectoryId, ReplicaId};
+use crate::log::{ALLOW_VOTE, Advice, Cut, FileName, FileRange, Hole, RecoveryError, Refused};
 
 /// Why a node does not start. It has changed no file.
 #[derive(Clone, Debug)]
@@ -29,23 +29,14 @@ pub enum Refusal {
         file: PathBuf,
         is_alone: bool,
     },
-    /// A file of the log is missing, and the log goes on at offset `next`.
-    MissingFile {
-        file: FileName,
-        next: Offset,
-    },
     Recovery(Refused),
 }
 
 impl Refusal {
-    /// The disk has answered a read of this range with an error.
+    /// A read of this range has failed for another reason than damage.
     pub(super) fn unreadable(FileRange { file, at, .. }: FileRange, error: &str) -> Refusal {
-        let reason = format!(
-            "{error}. If this user may read the file, the disk is faulty: put the file back from a backup. If there is none, and the \
-             other voters have a leader, {COPY_FROM_VOTER}"
-        );
-        let advice = vec![Advice::PutBack, Advice::CopyFromVoter];
-        Refusal::Recovery(Refused { error: RecoveryError { file, at, reason }, advice })
+        let error = RecoveryError { file, at, reason: format!("{error}. Check that this user may read the file") };
+        Refusal::Recovery(Refused { error, advice: vec![Advice::PutBack], hole: None })
     }
 
     /// The only voter would cut a log that Kafka uses too. Kafka does not raise the recovery point, so the point proves nothing.
@@ -55,7 +46,12 @@ impl Refusal {
              After {ALLOW_VOTE}, the node goes on with the records below offset {end}, and sets aside all others"
         );
         let advice = vec![Advice::PutBack, Advice::AllowVote];
-        Refusal::Recovery(Refused { error: RecoveryError { file: *file, at: *at, reason }, advice })
+        Refusal::Recovery(Refused { error: RecoveryError { file: *file, at: *at, reason }, advice, hole: None })
+    }
+
+    /// The hole that a peer must fill, if the node needs no operator.
+    pub(crate) fn hole(&self) -> Option<&Hole> {
+        if let Refusal::Recovery(refused) = self { refused.hole.as_deref() } else { None }
     }
 
     /// The ways to go on that the text names, the least harmful first.
@@ -65,9 +61,6 @@ impl Refusal {
                 vec![Advice::PutBack]
             }
             Refusal::OtherVoters { .. } => vec![Advice::Delete(FileName::QuorumState)],
-            Refusal::MissingFile { .. } => {
-                vec![Advice::PutBack, Advice::CopyFromVoter, Advice::AllowVote]
-            }
             Refusal::Recovery(refused) => refused.advice.clone(),
         }
     }
@@ -103,18 +96,7 @@ impl fmt::Display for Refusal {
                     file.display()
                 )
             }
-            Refusal::MissingFile { file, next } => {
-                write!(
-                    f,
-                    "{file} is missing, but the log goes on at offset {next}. If the file was moved, compressed or emptied, put it \
-                     back. If it is lost, and another voter runs, start this node with an empty log directory, so that it copies the \
-                     log from there. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
-                     directory until the node votes again. If no voter has the file, never empty all \
-                     directories, because that begins a new log. Run {ALLOW_VOTE}: this node then goes on with the records \
-                     before the missing ones, and sets aside all later ones. If it has a snapshot after the missing records, it keeps the \
-                     later ones instead"
-                )
-            }
+            Refusal::Recovery(Refused { error, hole: Some(_), .. }) => write!(f, "the log is damaged: {error}"),
             Refusal::Recovery(refused) => write!(f, "cannot recover the log directory: {}", refused.error),
         }
     }

@@ -77,7 +77,16 @@ pub fn answer(api: Api, version: i16, rest: Bytes, asked_in: Epoch, names: &Name
 
 pub(super) fn fetch(version: i16, rest: Bytes, asked_in: Epoch, names: &Names) -> Result<Response, DecodeError> {
     let frame_bytes = rest.len();
-    let mut answer: FetchResponse = codec::decode_response(Api::Fetch, &schema::FETCH_RESPONSE, version, rest)?;
+    of_fetch(codec::decode_response(Api::Fetch, &schema::FETCH_RESPONSE, version, rest)?, frame_bytes, asked_in, names)
+}
+
+/// The meaning of a decoded Fetch response, whose frame had so many bytes.
+pub(super) fn of_fetch(
+    mut answer: FetchResponse,
+    frame_bytes: usize,
+    asked_in: Epoch,
+    names: &Names,
+) -> Result<Response, DecodeError> {
     if answer.error_code != 0 {
         let nothing = Answered::without_result(Offset::ZERO);
         return Ok(message_error(answer.error_code, asked_in, ResponseBody::Fetch(nothing)));
@@ -86,7 +95,7 @@ pub(super) fn fetch(version: i16, rest: Bytes, asked_in: Epoch, names: &Names) -
     let mut topic = answer.responses.remove(0);
     only(&topic.partitions, "partitions")?;
     let partition = topic.partitions.remove(0);
-    check_place(topic.topic_id == names.topic_id, partition.partition_index)?;
+    check_place(topic.topic_id == names.topic_id || topic.topic == names.topic, partition.partition_index)?;
     let (diverging, snapshot) = (&partition.diverging_epoch, &partition.snapshot_id);
     let found = match (Epoch::from_i32(diverging.epoch), Offset::from_i64(diverging.end_offset)) {
         (Some(epoch), Some(end)) => Fetched::Diverging { epoch, end },

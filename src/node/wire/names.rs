@@ -18,6 +18,8 @@ pub struct Names {
     pub topic_id: Uuid,
     /// The client id that peers see. (Kafka: `raft-client-<node.id>`.)
     pub client: StrBytes,
+    /// The address at which peers reach this node.
+    pub(crate) address: Option<Endpoint>,
 }
 
 /// The leader that a response names, with its endpoint for the receiver.
@@ -37,6 +39,7 @@ impl Names {
             topic: TopicName(StrBytes::from_string(config.topic.to_string())),
             topic_id: Uuid::from_bytes(config.topic_id),
             client: StrBytes::from_string(client_id(config.raft.id)),
+            address: config.raft.listeners.first().map(|listener| listener.endpoint.clone()),
         }
     }
 }

@@ -1,11 +1,11 @@
 //! The state of R27. Only `verification.rs` changes it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::ids::Offset;
 use crate::log::verification::IndexFiles;
-use crate::log::{LoadId, SnapshotId};
+use crate::log::{DiskSeq, LoadId, SnapshotId};
 use crate::time::Instant;
 
 /// The search for damage, and the damage that it has found.
@@ -27,10 +27,12 @@ pub(in crate::raft) struct Verification {
     /// The segments with damaged records: the base offset of each, and the end of the records that were to be verified.
     pub(super) damaged: BTreeMap<Offset, Offset>,
     pub(super) damaged_snapshot: Option<SnapshotId>,
-    /// The number of leaderships that this process has given up because of damage.
-    pub(super) handovers: u32,
-    /// The earliest time of the next one.
-    pub(super) next_handover: Instant,
+    /// The segments to verify again when the operation `written` is complete.
+    pub(super) repaired: BTreeSet<Offset>,
+    /// The last write of a repair.
+    pub(super) written: DiskSeq,
+    /// Whether the repair needs another node to lead.
+    pub(super) hands_over: bool,
 }
 
 /// The file that is being verified.

@@ -74,6 +74,8 @@ pub(crate) fn end(log_directory: &Path, from: Offset) -> Result<Offset, SystemEr
 pub(crate) struct Place {
     pub file: PathBuf,
     pub at: u64,
+    /// The base offset of its batch.
+    pub batch: Offset,
 }
 
 impl Place {
@@ -97,8 +99,9 @@ pub(crate) fn last_uncovered_batch_below(log_directory: &Path, end: Offset) -> R
     let Some((_, file)) = segment.filter(|_| !is_covered) else { return Ok(None) };
     let bytes = Bytes::from(fs::read(&file).map_err(|source| system(file.display().to_string(), source))?);
     let below = Batches::of(&bytes).map_while(Result::ok).take_while(|batch| batch.end() <= end);
-    let length: usize = below.map(|batch| batch.size_bytes()).sum();
-    Ok(length.checked_sub(1).map(|at| Place { file, at: at as u64 }))
+    let (length, last) =
+        below.fold((0, None), |(length, _), batch| (length + batch.size_bytes(), Some(batch.base_offset())));
+    Ok(last.map(|batch| Place { file, at: length as u64 - 1, batch }))
 }
 
 fn base(file: FileName) -> Option<Offset> {

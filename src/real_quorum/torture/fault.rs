@@ -15,6 +15,8 @@ pub(crate) enum Fault {
     Wipe,
     /// A process is killed, and a bit flips in a record that it synced a second before.
     Damage,
+    /// All processes are killed, and on each node a bit flips in another committed batch.
+    DamageAll,
     /// Each node in turn is asked to stop, and started again.
     RollingRestart,
     /// Every process is killed at the same moment, and all are started again.
@@ -32,12 +34,13 @@ pub(crate) enum Fault {
 
 impl Fault {
     /// All of them.
-    pub const ALL: [Fault; 15] = [
+    pub const ALL: [Fault; 16] = [
         Fault::KillLeader,
         Fault::StopLeader,
         Fault::KillFollower,
         Fault::Wipe,
         Fault::Damage,
+        Fault::DamageAll,
         Fault::RollingRestart,
         Fault::KillAll,
         Fault::CutConnections,
@@ -58,6 +61,7 @@ impl Fault {
             Fault::KillFollower => "kill_follower",
             Fault::Wipe => "wipe",
             Fault::Damage => "damage",
+            Fault::DamageAll => "damage_all",
             Fault::RollingRestart => "rolling_restart",
             Fault::KillAll => "kill_all",
             Fault::CutConnections => "cut_connections",
@@ -81,7 +85,7 @@ impl Fault {
         match self {
             Fault::KillLeader => 12,
             Fault::StopLeader | Fault::KillFollower | Fault::RollingRestart | Fault::KillAll => 2,
-            Fault::Wipe | Fault::Damage | Fault::CutConnections => 2,
+            Fault::Wipe | Fault::Damage | Fault::DamageAll | Fault::CutConnections => 2,
             Fault::Strangers => 1,
             // Almost half of the rounds of a dynamic quorum change its voters.
             Fault::Voters(_) => 6,
@@ -91,7 +95,7 @@ impl Fault {
 
     /// Whether it takes a quorum of several nodes.
     pub fn needs_followers(self) -> bool {
-        matches!(self, Fault::StopLeader | Fault::KillFollower | Fault::Wipe | Fault::Voters(_))
+        matches!(self, Fault::StopLeader | Fault::KillFollower | Fault::Wipe | Fault::DamageAll | Fault::Voters(_))
     }
 
     /// Whether it takes a dynamic quorum.

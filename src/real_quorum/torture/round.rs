@@ -276,6 +276,7 @@ impl Torture {
             }
             Fault::Wipe => self.wipe(victim, ack),
             Fault::Damage => self.damage(victim, ack),
+            Fault::DamageAll => self.damage_all().and_then(|()| ack()),
             Fault::RollingRestart => {
                 let mut nodes: Vec<u16> = self.members.plan().ids().collect();
                 prng.shuffle(&mut nodes);

@@ -66,6 +66,7 @@ pub fn marks(index: &Index) -> String {
         (Counter::Snapshot, "snapshots"),
         (Counter::StoppedIn, "crashes in the work on snapshots"),
         (Counter::RecoveryCut, "cuts in recovery"),
+        (Counter::Repair, "repairs of damaged files"),
         (Counter::Limit, "limits reached"),
         (Counter::Sometimes, "events that must sometimes happen"),
         (Counter::Always, "checks of assertions"),

@@ -7,7 +7,7 @@
 //! | the node | the command |
 //! |---|---|
 //! | waits for others | lets it vote |
-//! | refuses to start on a damaged log | cuts the log at the damage, and sets the rest aside |
+//! | has a damaged batch that no other node can supply | cuts the log at the damage, and sets the rest aside |
 //! | has met a leader that lacks its records | sets its whole log aside, so that it copies the leader's |
 //!
 //! **A node whose cut log names older voters only votes.** Otherwise: (1) a quorum has grown from node 1; (2) node 1's log is cut before
@@ -33,12 +33,13 @@ use std::fmt;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::ids::{DirectoryId, ReplicaId};
+use crate::ids::{DirectoryId, Offset, ReplicaId};
 use crate::log::checkpoint::read_own_properties;
 use crate::log::file::Directory;
 use crate::log::{Advice, DiskOp, DiskSeq, FileName, FileOp, FileRange, Layout, MetaProperties, OwnProperties};
 use crate::node::start::{
-    Repaired, SKIPPED_EPOCHS, StartSettings, after_unknown_epochs, check_owner, keep_only_voter, owner, recover,
+    AtHole, Refusal, Repaired, Repairs, SKIPPED_EPOCHS, StartSettings, after_unknown_epochs, check_owner,
+    keep_only_voter, owner, recover,
 };
 use crate::server::clock::wall;
 use crate::server::console::{Console, Level, Log};
@@ -95,9 +96,15 @@ enum Outcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Need {
     Vote,
-    /// The node refuses to start, with these words.
-    Cut(String),
-    OtherLog,
+    /// The log has damage, which these words describe. A cut gives up so many records.
+    Cut {
+        damage: String,
+        records: u64,
+    },
+    /// The log has so many records, if it can be read.
+    OtherLog {
+        records: Option<u64>,
+    },
 }
 
 /// Lets a node go on, if the user accepts that records may be lost.
@@ -113,13 +120,15 @@ pub(crate) fn allow(permission: &Permission) -> Result<Allowed, ServeError> {
     let mut stopped = StoppedNode::open(read.for_start(), &root)?;
     let asked = |need| Outcome::Asked { need, command: permission.with_consent() };
     if stopped.marks.has(Mark::Conflict) {
-        let outcome = if permission.accepts_data_loss { stopped.set_log_aside()? } else { asked(Need::OtherLog) };
+        let records = stopped.recovered(AtHole::AcceptLoss).ok().map(|(_, it)| it.recovered.end - it.recovered.start);
+        let outcome =
+            if permission.accepts_data_loss { stopped.set_log_aside()? } else { asked(Need::OtherLog { records }) };
         return Ok(Allowed { node, outcome, taken: None });
     }
     let voters = recorded_voters(&read).unwrap_or_else(|| stopped.settings.config.raft.voters.clone());
     let (entry, can_vote, named) = (voters.find(node), read.membership.voters.can_vote, permission.directory_id);
-    let refusal = stopped.refusal();
-    if voters.is_empty() && named.is_none() && can_vote && refusal.is_none() {
+    let cut = stopped.needed_cut(AtHole::default());
+    if voters.is_empty() && named.is_none() && can_vote && cut.is_none() {
         return Err(ServeError::Configuration(UNKNOWN_KEY.into()));
     }
     let recorded = named.or(entry.and_then(|voter| voter.key.directory));
@@ -128,7 +137,9 @@ pub(crate) fn allow(permission: &Permission) -> Result<Allowed, ServeError> {
     let waits = taken.is_some() || !stopped.has(FileName::QuorumState) || stopped.has(FileName::Recovering);
     // An observer in a later epoch than the voters would get no records.
     let is_voter = can_vote && (entry.is_some() || named.is_some());
-    let need = refusal.map(Need::Cut).or((is_voter && (waits || gets_campaign)).then_some(Need::Vote));
+    let need = cut.or((is_voter && (waits || gets_campaign)).then_some(Need::Vote));
+    // A start skips old segments, so their damage keeps no node from voting.
+    let need = need.or_else(|| stopped.needed_cut(AtHole::StandStill { reads_from: Some(Offset::ZERO) }));
     let outcome = match need {
         None => return Ok(Allowed { node, outcome: Outcome::Needless, taken: None }),
         Some(Need::Vote) if voters.len() == 1 && taken.is_none() && proof_of_use(&stopped.files).is_none() => {
@@ -136,8 +147,7 @@ pub(crate) fn allow(permission: &Permission) -> Result<Allowed, ServeError> {
         }
         Some(need) if !permission.accepts_data_loss => asked(need),
         Some(need) => {
-            stopped.settings.is_loss_accepted = need != Need::Vote;
-            let repaired = stopped.repair()?;
+            let repaired = stopped.repair(if need == Need::Vote { AtHole::default() } else { AtHole::AcceptLoss })?;
             let has_others = voters.len() > 1 || repaired.recovered.snapshots.has_older_voters;
             match is_voter && (has_others || waits || gets_campaign) {
                 true => stopped.let_vote(repaired, taken, permission)?,
@@ -173,16 +183,22 @@ impl StoppedNode {
         self.files.iter().any(|(file, _)| *file == wanted)
     }
 
-    /// The words with which the node refuses to start, if this command ends that.
-    fn refusal(&self) -> Option<String> {
-        let refusal = recover(&self.settings, &self.files, &mut RealMachine(self.directory.root()), wall()).err()?;
-        refusal.advice().contains(&Advice::AllowVote).then(|| refusal.to_string())
+    /// The result of a recovery, which changes no file.
+    fn recovered(&self, at_hole: AtHole) -> Result<(Repairs, Repaired), Refusal> {
+        let settings = StartSettings { at_hole, ..self.settings.clone() };
+        recover(&settings, &self.files, &mut RealMachine(self.directory.root()), wall())
     }
 
-    fn repair(&mut self) -> Result<Repaired, StartError> {
+    /// The damage that stops such a recovery, if this command ends that.
+    fn needed_cut(&self, at_hole: AtHole) -> Option<Need> {
+        let refusal = self.recovered(at_hole).err().filter(|refusal| refusal.advice().contains(&Advice::AllowVote))?;
+        let records = self.recovered(AtHole::AcceptLoss).map_or(0, |(repairs, _)| repairs.records_given_up);
+        Some(Need::Cut { damage: refusal.to_string(), records })
+    }
+
+    fn repair(&mut self, at_hole: AtHole) -> Result<Repaired, StartError> {
         let console = Console::new(self.settings.config.raft.id, Log(Level::Warn));
-        let (repairs, repaired) =
-            recover(&self.settings, &self.files, &mut RealMachine(self.directory.root()), wall())?;
+        let (repairs, repaired) = self.recovered(at_hole)?;
         repair(&repairs, &mut self.directory, &console)?;
         Ok(repaired)
     }
@@ -284,14 +300,17 @@ impl fmt::Display for Allowed {
                  it may then vote by itself.\n\
                  If it does not, and all others run or can never start again, stop this node and run\n  {command}"
             ),
-            Outcome::Asked { need: Need::Cut(refusal), command } => write!(
+            Outcome::Asked { need: Need::Cut { damage, records }, command } => write!(
                 f,
-                "Node {node} does not start: {refusal}.\nNothing was changed. If no other way is left, run\n  {command}"
+                "On node {node}, {damage}.\nThis command would give up {records} records of its log. Nothing was changed. \
+                 A running node fetches damaged records from any node that has them, so first start all nodes that can start.\n\
+                 If no other way is left, run\n  {command}"
             ),
-            Outcome::Asked { need: Need::OtherLog, command } => write!(
+            Outcome::Asked { need: Need::OtherLog { records }, command } => write!(
                 f,
-                "Node {node} has met a leader that lacks its records. If it joins that leader, its whole log is set aside, and consumers \
-                 never get these records again.\nNothing was changed. To give the records up, run\n  {command}"
+                "Node {node} has met a leader that lacks its records. If it joins that leader, its whole log is set aside{}, and \
+                 consumers never get these records again.\nNothing was changed. To give the records up, run\n  {command}",
+                records.map(|records| format!(" ({records} records)")).unwrap_or_default()
             ),
             Outcome::Votes => write!(f, "Node {node} may vote. Start it. {NEXT_STEPS}\n{LARGE_EPOCH} {SKIPPED_EPOCHS}"),
             Outcome::OnlyVotes => write!(

@@ -80,6 +80,8 @@ struct OpenFile {
     name: FileName,
     file: File,
     unwritten: Unwritten,
+    /// The position of the last write.
+    written_at: Option<u64>,
 }
 
 impl DataDirectory {
@@ -105,8 +107,8 @@ impl DataDirectory {
         Ok(DataDirectory::locked(root, Arc::new(HeldLock(lock))))
     }
 
-    /// The same directory for another thread, which must work on other files.
-    pub(super) fn twin(&self) -> DataDirectory {
+    /// The same directory under the same lock. Two threads must not work on the same file.
+    pub(in crate::server) fn twin(&self) -> DataDirectory {
         DataDirectory::locked(&self.root, Arc::clone(&self.lock))
     }
 
@@ -185,7 +187,10 @@ impl DataDirectory {
     /// The first part comes last. In a segment it is a batch's header, so other programs that read the file meanwhile find the
     /// end mark there, or a whole batch.
     fn write(&mut self, name: FileName, at: u64, bytes: &[Bytes]) -> Result<(), FileError> {
-        let OpenFile { file, unwritten, .. } = self.handle(name)?;
+        // A write that is no append repairs the file. The file may have been removed or replaced since it was opened.
+        self.open.retain(|open| open.name != name || open.written_at < Some(at));
+        let OpenFile { file, unwritten, written_at, .. } = self.handle(name)?;
+        *written_at = Some(at);
         let written = match bytes.split_first() {
             Some((head, rest)) if !rest.is_empty() => {
                 write_gathered(file, at + head.len() as u64, rest).and_then(|()| file.write_all_at(head, at))
@@ -252,7 +257,7 @@ impl DataDirectory {
             if self.open.len() == OPEN_FILES_MAX {
                 self.open.remove(0);
             }
-            self.open.push(OpenFile { name, file, unwritten: Unwritten::default() });
+            self.open.push(OpenFile { name, file, unwritten: Unwritten::default(), written_at: None });
         }
         Ok(self.open.last_mut().expect("invariant: the file asked for is the last one"))
     }

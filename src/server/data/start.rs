@@ -6,13 +6,16 @@ use std::net::ToSocketAddrs;
 use std::path::Path;
 
 use bytes::Bytes;
+use rustix::io::Errno;
 
 use crate::ids::{DirectoryId, Endpoint};
 use crate::log::{FileName, FileRange, Layout, RecoveryError};
 use crate::node::Node;
 use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, VoterSource};
-use crate::node::start::{self, Decision, Line, Machine, Refusal, Repairs, Severity, StartSettings, meta_of};
+use crate::node::start::{
+    self, Decision, Line, Machine, ReadError, Refusal, Repairs, Severity, StartSettings, meta_of,
+};
 use crate::plant::Plant;
 use crate::raft::VoterSet;
 use crate::record::VoterRecord;
@@ -39,16 +42,13 @@ pub enum StartError {
     Randomness(io::Error),
 }
 
-/// Starts a node on a directory. An empty directory is formatted first, with this directory id or with a random one.
-/// The node's first outputs go to `out`.
-pub(crate) fn start(
+/// Returns the settings of a start. An empty directory is formatted first, with this directory id or with a random one.
+pub(crate) fn prepare(
     mut config: ServerConfig,
     directory_id: Option<DirectoryId>,
     directory: &mut DataDirectory,
     console: &Console,
-    clock: &Clock,
-    out: &mut Vec<Output>,
-) -> Result<Node, StartError> {
+) -> Result<StartSettings, StartError> {
     config.membership.voters.is_host_guessed =
         config.node.advertised.first().is_some_and(|own| own.endpoint.host.is_empty());
     name_host(&mut config, console);
@@ -66,8 +66,19 @@ pub(crate) fn start(
     let (formatting, lines) = start::prepare(&settings, random_directory_id()?, &directory.list()?, machine);
     directory.perform_all(&formatting)?;
     log(&lines, console);
-    let files = directory.list()?;
-    announce_reading(&files, console);
+    announce_reading(&directory.list()?, console);
+    Ok(settings)
+}
+
+/// Starts a node on a formatted directory. The node's first outputs go to `out`.
+pub(crate) fn start(
+    settings: StartSettings,
+    directory: &mut DataDirectory,
+    console: &Console,
+    clock: &Clock,
+    out: &mut Vec<Output>,
+) -> Result<Node, StartError> {
+    let (files, machine) = (directory.list()?, &mut RealMachine(directory.root()));
     let prng = entropy::prng().map_err(StartError::Randomness)?;
     let Decision { repairs, ready } = start::decide(settings, &files, machine, prng, wall())?;
     repair(&repairs, directory, console)?;
@@ -75,11 +86,15 @@ pub(crate) fn start(
 }
 
 /// The machine on which a log directory has this path.
-pub(super) struct RealMachine<'a>(pub &'a Path);
+pub(in crate::server) struct RealMachine<'a>(pub &'a Path);
 
 impl Machine for RealMachine<'_> {
-    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
-        read_range(self.0, range).map(Option::unwrap_or_default).map_err(|error| error.to_string())
+    fn read(&mut self, range: FileRange) -> Result<Bytes, ReadError> {
+        read_range(self.0, range).map(Option::unwrap_or_default).map_err(|error| {
+            // File systems with checksums report a wrong one as a bad message.
+            let is_damage = matches!(Errno::from_io_error(&error.source), Some(Errno::IO | Errno::BADMSG));
+            ReadError { words: error.to_string(), is_damage }
+        })
     }
 
     fn has_file(&self, name: &str) -> bool {

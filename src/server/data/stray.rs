@@ -36,10 +36,7 @@ pub(super) fn repair(
         let what = format_args!("These files are now in {folder}. The node never reads or removes that folder");
         console.log(Level::Warn, SOURCE, what);
     }
-    repairs.iter().try_for_each(|repair| match *repair {
-        FileOp::Truncate { file, length } if linked.contains(&file) => replace_by_beginning(file, length, directory),
-        _ => directory.perform(repair),
-    })
+    directory.perform_all(repairs)
 }
 
 /// Sets the whole log aside, with its quorum-state. Returns the folder that has it.
@@ -64,25 +61,16 @@ fn link(files: &[FileName], root: &Path, folder: &Path) -> Result<(), FileError>
     create_directory(folder)?;
     for &file in files {
         let (from, to) = (root.join(file.to_string()), place(file, folder, ""));
-        let copy = |_| copy_part(&from, 0, u64::MAX, &to);
+        let copy = |_| copy_from(&from, 0, &to);
         fs::hard_link(&from, &to).or_else(copy).map_err(|source| failed("set aside", &from, source))?;
     }
     sync_directory(folder)
 }
 
-/// Cuts a segment that has a link in the stray folder. A truncation would cut the linked file too.
-fn replace_by_beginning(file: FileName, length: u64, directory: &mut DataDirectory) -> Result<(), FileError> {
-    // Each recovery removes a file of this name.
-    let temporary = FileName::TakenSnapshot;
-    let [from, to] = [file, temporary].map(|name| directory.root().join(name.to_string()));
-    copy_part(&from, 0, length, &to).map_err(|source| failed("copy", &from, source))?;
-    directory.perform_all(&[FileOp::Rename { from: temporary, to: file }, FileOp::SyncDirectory(file.directory())])
-}
-
 fn keep_tail(file: FileName, at: u64, root: &Path, folder: &Path, console: &Console) {
     let (from, to) = (root.join(file.to_string()), place(file, folder, &format!(".from-byte-{at}")));
     let copied = create_directory(folder)
-        .and_then(|()| copy_part(&from, at, u64::MAX, &to).map_err(|source| failed("write", &to, source)))
+        .and_then(|()| copy_from(&from, at, &to).map_err(|source| failed("write", &to, source)))
         .and_then(|()| drop_reserved_space(&to).map_err(|source| failed("write", &to, source)))
         .and_then(|()| sync_directory(folder));
     let what = match copied {
@@ -95,10 +83,10 @@ fn keep_tail(file: FileName, at: u64, root: &Path, folder: &Path, console: &Cons
     console.log(Level::Warn, SOURCE, what);
 }
 
-fn copy_part(from: &Path, at: u64, length: u64, to: &Path) -> io::Result<()> {
+fn copy_from(from: &Path, at: u64, to: &Path) -> io::Result<()> {
     let (mut source, mut copy) = (File::open(from)?, File::create(to)?);
     source.seek(SeekFrom::Start(at))?;
-    io::copy(&mut source.take(length), &mut copy)?;
+    io::copy(&mut source, &mut copy)?;
     copy.sync_all()
 }
 

@@ -328,6 +328,17 @@ impl Network {
         self.closing.push_back((now + CLOSE_WITHIN, id));
     }
 
+    /// Closes all connections at once, so that their ids are free again. The listeners stay open.
+    pub(in crate::server) fn close_all(&mut self) {
+        self.flush();
+        for id in Vec::from_iter(self.connections.keys().copied()) {
+            self.rotation.on_end(id);
+            self.forget(id);
+        }
+        self.news.retain(|event| event.connection().is_none());
+        (self.unresolved, self.ready, self.rested, self.closing, self.attempts, self.failures) = Default::default();
+    }
+
     /// Stops taking frames from a connection.
     pub fn hold(&mut self, id: ConnectionId) {
         if let Some(connection) = self.connections.get_mut(&id) {

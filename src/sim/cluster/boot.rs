@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use crate::check::event::ObservedEvent;
 use crate::log::{Cleanup, FileOp, QueuedOp};
-use crate::node::start::{self, Decision};
+use crate::node::start::{self, Decision, StartSettings};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
@@ -36,14 +36,18 @@ impl Cluster<'_> {
             return self.start_foreign(host);
         }
         self.hosts[host].begin_boot(&self.plan);
+        self.write_damage(host);
         self.boot_step(hooks, host);
     }
 
-    fn boot_step(&mut self, hooks: &mut impl Hooks, host: HostId) {
+    pub(super) fn boot_step(&mut self, hooks: &mut impl Hooks, host: HostId) {
         let state = &mut self.hosts[host];
         let State::Booting(boot) = &mut state.state else { return };
         if let Some(op) = boot.format.pop_front() {
             return self.boot_op(hooks, host, op);
+        }
+        if boot.standstill.is_some() {
+            return self.standstill_step(hooks, host, None);
         }
         if state.decision.is_none() {
             return self.decide_start(hooks, host);
@@ -56,21 +60,28 @@ impl Cluster<'_> {
     }
 
     /// Lets the node read its directory, and begins the operations that follow from that.
-    fn decide_start(&mut self, hooks: &mut impl Hooks, host: HostId) {
+    pub(super) fn decide_start(&mut self, hooks: &mut impl Hooks, host: HostId) {
         let state = &self.hosts[host];
-        let settings = state.start_settings(&self.plan, self.snapshots);
-        let (mut machine, files) = SimulatedMachine::of(state);
+        let settings = StartSettings { at_hole: state.at_hole, ..state.start_settings(&self.plan, self.snapshots) };
+        let mut machine = SimulatedMachine(state);
+        let files = machine.listing();
         let (mut operations, _) = start::prepare(&settings, state.identity.directory, &files, &mut machine);
         if operations.is_empty() {
             let (prng, wall) = (state.incarnation_prng(&self.plan), state.clock.read(self.now).wall);
             let decided = catch_unwind(AssertUnwindSafe(|| start::decide(settings, &files, &mut machine, prng, wall)));
-            let has_seen_damage = machine.has_shown_damage;
             let mut decision = match decided {
                 Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
-                Ok(Err(refusal)) => return self.refuses_to_start(hooks, host, &refusal),
+                Ok(Err(refusal)) => match refusal.hole() {
+                    Some(hole) => return self.stand_still(hooks, host, hole.clone(), &refusal),
+                    None => return self.refuses_to_start(hooks, host, &refusal),
+                },
                 Ok(Ok(decision)) => Box::new(decision),
             };
-            self.hosts[host].repairs_damage = has_seen_damage && self.reveal_damage(host, &decision);
+            if decision.ready.recovered.recovering.is_some() && self.restores_only_voter(hooks, host) {
+                return;
+            }
+            self.end_standstill(host);
+            self.reveal_damage(host, &decision);
             self.monitor.run_judge_mut().show_start_cleaning(view_of!(self), host, &decision.repairs.cleaning, wall);
             operations.clone_from(&decision.repairs.cleaning);
             operations.append(&mut decision.repairs.operations);
@@ -113,7 +124,7 @@ impl Cluster<'_> {
         if self.stops_before(hooks, host, &op) || self.impairment_fails(hooks, host, &op) {
             return;
         }
-        self.show_removal(host, &op);
+        self.check_room(host, &op);
         if !self.admits_file_op(host, &op) {
             return;
         }
@@ -122,7 +133,7 @@ impl Cluster<'_> {
     }
 
     fn boot_finished(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        self.hosts[host].remove_missing_orphan();
+        self.hosts[host].remove_missing_orphans();
         let now = self.hosts[host].clock.read(self.now);
         let state = &mut self.hosts[host];
         let Decision { repairs, ready } = *state.decision.take().expect("invariant: the start has decided");

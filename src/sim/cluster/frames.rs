@@ -12,6 +12,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Answer, Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
+use crate::sim::hosts::Host;
 use crate::sim::net::{Acceptor, Arrival, Packet};
 use crate::trace::event::{Act, Deed};
 
@@ -39,7 +40,8 @@ impl Cluster<'_> {
     /// Passes a packet to its node or client.
     pub(super) fn deliver(&mut self, hooks: &mut impl Hooks, arrival: Arrival) {
         let is_for_outsider = self.hosts.get(arrival.host.index()).is_some_and(|host| host.outsider.is_some());
-        match is_for_outsider {
+        let stands_still = self.hosts.get(arrival.host.index()).is_some_and(Host::stands_still);
+        match is_for_outsider || stands_still {
             true => self.monitor.on_outsider_arrival(view_of!(self), &arrival),
             false => self.monitor.on_arrival(view_of!(self), &arrival),
         }
@@ -66,6 +68,7 @@ impl Cluster<'_> {
         };
         match is_for_outsider {
             true => self.outsider_step(hooks, host, input),
+            false if stands_still => self.standstill_step(hooks, host, Some(input)),
             false => self.node_step(hooks, host, input),
         }
     }

@@ -33,6 +33,9 @@ pub(crate) trait Hooks {
     /// directories, `op` is only the nearest operation, and `kind` says what it is.
     fn stops_before(&mut self, cluster: &mut Cluster<'_>, host: HostId, op: &FileOp, kind: Option<Operation>) -> bool;
 
+    /// Whether the fault budget lets this node lose its vote, or the end of its log.
+    fn may_lose_vote(&self, cluster: &Cluster<'_>, host: HostId) -> bool;
+
     /// The time until a node that has gone down starts again.
     fn draw_restart(&mut self, plan: &Plan, host: HostId) -> Duration;
 }

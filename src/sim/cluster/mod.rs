@@ -30,6 +30,7 @@ pub(crate) mod faults;
 mod frames;
 mod hooks;
 mod processes;
+mod repairs;
 mod snapshots;
 mod steps;
 mod storage;

@@ -89,7 +89,7 @@ impl Cluster<'_> {
         let state = &mut self.hosts[host];
         state.disk = Disk::new(self.plan.power_loss);
         state.wipes += 1;
-        state.hidden_damage = None;
+        (state.hidden_damage, state.damaged_start, state.marks.is_held) = Default::default();
         state.marks.shown = None;
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
         state.marks.damage = Damage::Wiped;

@@ -35,6 +35,7 @@ impl Cluster<'_> {
             SnapshotNote::Cleaned { .. } => E::Cleaned,
             SnapshotNote::KeepsLog { .. } => E::KeepsLog,
             SnapshotNote::Damaged { .. } => E::Damaged,
+            SnapshotNote::Repaired { base } => return self.note_repaired(host, base),
             SnapshotNote::DamagedSnapshot { .. } => E::DamagedSnapshot,
             SnapshotNote::IndexesRebuilt { .. } => E::IndexesRebuilt,
         };
@@ -140,7 +141,10 @@ fn state_of(event: SnapshotEvent, note: &SnapshotNote) -> State {
         | N::Restored { id, .. }
         | N::KeepsLog { id }
         | N::DamagedSnapshot { id, .. } => of_snapshot(id, None, None),
-        N::Cleaned { start: offset } | N::Damaged { from: offset } | N::IndexesRebuilt { base: offset } => {
+        N::Cleaned { start: offset }
+        | N::Repaired { base: offset }
+        | N::Damaged { from: offset }
+        | N::IndexesRebuilt { base: offset } => {
             State::Snapshot { event, offset, epoch: None, size_bytes: None, why: None }
         }
     }

@@ -35,6 +35,10 @@ impl Cluster<'_> {
             self.monitor.on_tick(view_of!(self), host);
             return self.outsider_step(hooks, host, Input::Tick);
         }
+        if state.stands_still() {
+            self.monitor.on_tick(view_of!(self), host);
+            return self.standstill_step(hooks, host, Some(Input::Tick));
+        }
         let ticks = self.hosts[host].work.ticks(self.now);
         if self.monitor.run_judge_mut().limit_idle_ticks(view_of!(self), host, ticks) {
             return;
@@ -73,6 +77,7 @@ impl Cluster<'_> {
         self.after_step(hooks, host);
         self.hosts[host].arm_timer(&mut self.queue, self.now);
         self.monitor.maybe_show_memory(view_of!(self), host);
+        self.restart_if_asked(hooks, host);
     }
 
     pub(super) fn node_panicked(&mut self, hooks: &mut impl Hooks, host: HostId, message: &str) {
@@ -146,6 +151,7 @@ impl Cluster<'_> {
             | Output::Printed(_)
             | Output::Complaint { .. }
             | Output::Warning(_) => {}
+            Output::Waits(wait) => self.node_waits(hooks, host, &wait),
             Output::Stopped => self.node_stopped(hooks, host),
         }
     }

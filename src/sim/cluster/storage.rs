@@ -121,6 +121,15 @@ impl Cluster<'_> {
     }
 
     pub(super) fn carry_out(&mut self, hooks: &mut impl Hooks, host: HostId, op: &FileOp) {
+        let state = &mut self.hosts[host];
+        if state.is_patch(op) {
+            return self.follow_patch(host, op);
+        }
+        if state.damaged_start.is_some() {
+            state.disk.carry_out(op);
+            state.follow_harms(op);
+            return self.monitor.record_file_op(view_of!(self), host, op, false);
+        }
         self.monitor.run_judge_mut().show_file_operation(view_of!(self), host, op);
         let state = &mut self.hosts[host];
         self.monitor.coverage_mut().count_situation(Situation::FileOperation(op, &state.disk));

@@ -1,9 +1,11 @@
 //! The fault budget: which losses of disks, and which changes of voters, a correct quorum survives.
 //!
-//! A key is *harmed* if it cannot vote: its disk is wiped, damaged or still recovers, or its node has another key by now. A
+//! A key is *harmed* if it cannot vote: its disk is wiped or still recovers, damage may have cost its vote, or its node has another key by now. A
 //! *possible set* is the committed voter set, a later one that may still be committed, or the result of requests that may
 //! still take effect. The keys that are not harmed must remain a majority of every possible set. While any node has a static
 //! list, the limit of a static quorum applies to the nodes in that list, too.
+//!
+//! Any other damage may hit all nodes, while each committed batch keeps one intact copy.
 //!
 //! Crashes, cuts and pauses have no limit, because they end. For the same reason every node keeps a live bootstrap server.
 
@@ -32,7 +34,7 @@ impl<'a> Budget<'a> {
 
 impl Hosts {
     fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
-        let damage = |host: &Host| if host.hidden_damage.is_some() { Damage::Rotten } else { host.marks.damage };
+        let damage = |host: &Host| if host.hidden_damage.may_cost_vote { Damage::Rotten } else { host.marks.damage };
         list.voters().iter().map(move |&voter| damage(&self[voter]))
     }
 }
@@ -41,15 +43,22 @@ impl Budget<'_> {
     /// Whether this node may lose its disk. In a static quorum, an observer always may. A voter may if there are three voters
     /// or more, and none of them is wiped or recovering.
     pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
-        self.may_harm(victim, |list| {
-            list.minority() > 0 && self.cluster.hosts().damages(list).all(|damage| damage == Damage::None)
-        })
+        self.leaves_copies(victim)
+            && self.may_harm(victim, |list| {
+                list.minority() > 0 && self.cluster.hosts().damages(list).all(|damage| damage == Damage::None)
+            })
     }
 
-    /// Whether synced bytes of this node may rot. In a static quorum no voter may be wiped, and the damaged voters must stay a
+    /// Whether synced bytes of this node may rot. Beside other cores, only nodes that may lose their votes are damaged.
+    pub(super) fn may_rot(&self, victim: HostId) -> bool {
+        let has_peers = self.cluster.roster().voters().iter().any(|voter| *voter != victim);
+        has_peers && !self.cluster.cores().has_any() || self.may_lose_vote(victim)
+    }
+
+    /// Whether damage may cost this node its vote. In a static quorum no voter may be wiped, and such voters must stay a
     /// minority. Then every node that can be elected has all committed records: each majority that commits shares an undamaged
     /// voter with each majority that elects. The only voter needs a backup.
-    pub(super) fn may_rot(&self, victim: HostId) -> bool {
+    pub(super) fn may_lose_vote(&self, victim: HostId) -> bool {
         let has_backup = self.cluster.plan().dense.backup && self.cluster.has_no_other_voter(victim);
         has_backup
             || self.may_harm(victim, |list| {
@@ -72,7 +81,12 @@ impl Budget<'_> {
 
     /// Whether the other nodes can go on while this one stays away.
     pub(crate) fn may_stay_away(&self, node: HostId) -> bool {
-        self.keeps_majorities(Some(node), None)
+        self.keeps_majorities(Some(node), None) && !self.cluster.hosts().has_hidden_damage()
+    }
+
+    /// Whether the damaged nodes can repair their logs without this one.
+    fn leaves_copies(&self, node: HostId) -> bool {
+        self.cluster.plan().beyond_budget || self.cluster.has_all_copies_without(Some(node))
     }
 
     /// Whether an uncommitted voter record names a node that is in a later epoch without it. Raft may then need every voter:
@@ -136,7 +150,7 @@ impl Budget<'_> {
         let disk = self.cluster.hosts()[host].marks.view();
         self.cluster.faults().absent != Some(host)
             && disk.damage == Damage::None
-            && self.cluster.hosts()[host].hidden_damage.is_none()
+            && !self.cluster.hosts()[host].is_harmed()
             && (disk.quorum.is_some() || self.cluster.cores().hello(host).is_some())
     }
 

@@ -20,6 +20,7 @@ use crate::sim::cluster::adapter_nodes::server_calls::Caller;
 use crate::sim::cluster::faults::Effect;
 use crate::sim::cluster::{Answer, Cluster, Hooks, NodeEvent};
 use crate::sim::drivers::aimed_reads::AimedReads;
+use crate::sim::drivers::budget::Budget;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
 use crate::sim::drivers::faults::source_of;
@@ -144,6 +145,10 @@ impl Drivers {
 }
 
 impl Hooks for Drivers {
+    fn may_lose_vote(&self, cluster: &Cluster<'_>, host: HostId) -> bool {
+        Budget::of(cluster, self.operator.as_ref()).may_lose_vote(host)
+    }
+
     fn on_answer(&mut self, cluster: &mut Cluster<'_>, answer: Answer<'_>) {
         match answer {
             Answer::Packet(arrival) => self.on_packet(cluster, arrival),

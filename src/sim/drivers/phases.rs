@@ -103,7 +103,7 @@ impl Drivers {
 
     fn follow_settling(&mut self, cluster: &mut Cluster<'_>) {
         if cluster.hosts().has_hidden_damage() {
-            cluster.tend_damage(self);
+            cluster.await_repairs(self);
             self.ending.settle.begin_anew(cluster);
         }
         if let Some(operator) = &mut self.operator {

@@ -9,7 +9,8 @@ use litemap::LiteMap;
 
 use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, Gone, LoadId, QueuedOp};
 use crate::node::Node;
-use crate::node::start::Decision;
+use crate::node::repair::standstill::Standstill;
+use crate::node::start::{AtHole, Decision};
 use crate::prng::Prng;
 use crate::raft::{RoleKind, View};
 use crate::scenario::Fault;
@@ -22,6 +23,7 @@ use crate::sim::clock::Clock;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::hosts::addresses::Addresses;
+use crate::sim::hosts::damaged_start::DamagedStart;
 use crate::sim::hosts::hidden_damage::HiddenDamage;
 use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::outsider::Outsider;
@@ -80,14 +82,17 @@ pub(crate) struct Host {
     pub task: Option<Task>,
     /// The reads of the running process.
     pub loads: Loads,
-    pub hidden_damage: Option<HiddenDamage>,
+    pub hidden_damage: HiddenDamage,
+    pub damaged_start: Option<Box<DamagedStart>>,
+    /// Whether a fault has ever damaged its files.
+    pub has_had_damage: bool,
+    /// The way in which the next decision of a start treats a hole.
+    pub at_hole: AtHole,
     /// The last raise of the recovery point, for the plant that lets it follow a truncation.
     pub planted_raise: Vec<FileOp>,
 
     /// The decision of a start whose repairs are under way.
     pub decision: Option<Box<Decision>>,
-    /// Whether that start has seen a damaged segment.
-    pub repairs_damage: bool,
 
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
     pub dies_in_boot_after: Option<(u64, Fault)>,
@@ -143,6 +148,8 @@ pub struct Boot {
     pub format: VecDeque<FileOp>,
     /// Repairs carried out so far.
     pub repairs: u64,
+    /// Set while the node waits for damaged records.
+    pub standstill: Option<Standstill>,
 }
 
 /// An event that a paused process handles when it continues.
@@ -230,10 +237,12 @@ impl Host {
             timer: None,
             stream: decider.stream(&format!("disk {}", id.0)),
             wipes: 0,
-            hidden_damage: None,
+            hidden_damage: HiddenDamage::default(),
+            damaged_start: None,
+            has_had_damage: false,
+            at_hole: AtHole::default(),
             planted_raise: Vec::new(),
             decision: None,
-            repairs_damage: false,
             work: WorkCounter::default(),
             settings,
             identity: Identity::new(plan, id),
@@ -256,6 +265,8 @@ impl Host {
         match self.state {
             State::Up(_) | State::Foreign(_) if self.is_paused => HostState::Paused,
             State::Up(_) | State::Foreign(_) => HostState::Up,
+            State::Booting(_) if self.stands_still() && self.is_paused => HostState::Paused,
+            State::Booting(_) if self.stands_still() => HostState::Up,
             State::Down if self.outsider.is_some() => HostState::Up,
             State::Down | State::Booting(_) => HostState::Down,
             State::Dark => HostState::Dark,
@@ -292,6 +303,7 @@ impl Host {
         match &self.state {
             State::Up(node) => node.deadline(),
             State::Foreign(node) => node.deadline(),
+            State::Booting(boot) => boot.standstill.as_ref()?.deadline(),
             _ => self.outsider.as_ref()?.node.deadline(),
         }
     }
@@ -301,14 +313,19 @@ impl Host {
         matches!(self.state, State::Up(_) | State::Foreign(_))
     }
 
+    /// Whether its start waits for damaged records, with open ports.
+    pub fn stands_still(&self) -> bool {
+        matches!(&self.state, State::Booting(boot) if boot.standstill.is_some())
+    }
+
     /// Whether a process exists, running or booting.
     pub fn is_started(&self) -> bool {
         self.is_up() || matches!(self.state, State::Booting(_))
     }
 
-    /// Whether this read belongs to the node's search for damage, for which no request waits.
+    /// Whether this read belongs to the node's search for damage or to a repair, for which no request waits.
     pub(crate) fn is_verifying(&self, load: LoadId) -> bool {
-        self.node().is_some_and(|node| node.replica().is_verifying(load))
+        self.node().is_some_and(|node| node.replica().is_verifying(load) || node.is_for_repair(load))
     }
 
     /// The next file operation of the running process.
@@ -335,9 +352,8 @@ impl Host {
         self.waiting.clear();
         self.disk.forget_queue();
         (self.background, self.synced_ends, self.planted_raise, self.decision) = Default::default();
-        self.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = false);
         let mut boot = Boot::default();
-        if !self.disk.names.contains_key(&FileName::MetaProperties) {
+        if !self.marked_disk().names.contains_key(&FileName::MetaProperties) {
             boot.format = self.format(plan).into();
         }
         self.state = State::Booting(Box::new(boot));

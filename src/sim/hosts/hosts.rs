@@ -79,9 +79,9 @@ impl Hosts {
         if from.index() >= self.len() { plan.settings.listeners - 1 } else { 0 }
     }
 
-    /// Whether a disk has damage that no start has seen.
+    /// Whether a disk has damage that its node has not dealt with.
     pub(crate) fn has_hidden_damage(&self) -> bool {
-        self.iter().any(|host| host.hidden_damage.is_some())
+        self.iter().any(Host::is_harmed)
     }
 }
 

@@ -10,7 +10,7 @@ use crate::log::{CLUSTER_METADATA_ID, FileOp, Layout, MetaProperties, SnapshotSe
 use crate::node;
 use crate::node::node::kafka::KafkaWrites;
 use crate::node::settings::VoterSource;
-use crate::node::start::StartSettings;
+use crate::node::start::{AtHole, StartSettings};
 use crate::raft::{KRAFT_VERSIONS, Voter, VoterSet, VoterSettings};
 use crate::record::control::VoterRecord;
 use crate::scenario::drawn::Plan;
@@ -121,7 +121,7 @@ impl Host {
             names_cluster: true,
             directory_id: None,
             is_staggered: !plan.dense.equal_timeouts,
-            is_loss_accepted: false,
+            at_hole: AtHole::default(),
         }
     }
 

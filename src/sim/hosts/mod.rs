@@ -8,6 +8,7 @@
 //! | `addresses` | the present addresses of the nodes, and the node that a connection reaches |
 //! | `downtime` | the time for which a step keeps a node from running |
 //! | `hidden_damage` | damage that no start has seen, and the reads that return it |
+//! | `damaged_start`, `copies` | the real bytes on which a damaged node starts; the intact copies that the damage has left |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `outsider` | a node on the disk of another quorum |
@@ -16,6 +17,8 @@
 
 pub(crate) mod addresses;
 pub(crate) mod config;
+pub(crate) mod copies;
+pub(crate) mod damaged_start;
 mod downtime;
 pub(crate) mod hidden_damage;
 pub(crate) mod host;

@@ -10,7 +10,7 @@ use crate::log::{CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Layout, Quoru
 use crate::node::Node;
 use crate::node::output::Output;
 use crate::node::settings::VoterSource;
-use crate::node::start::{self, Decision, Machine, Refusal};
+use crate::node::start::{self, Decision, Machine, ReadError, Refusal};
 use crate::raft::KRAFT_VERSIONS;
 use crate::record::{BatchBuilder, ControlRecord, VoterRecord};
 use crate::scenario::drawn::Plan;
@@ -117,7 +117,7 @@ impl Host {
 struct OtherDisk(Disk);
 
 impl Machine for OtherDisk {
-    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
+    fn read(&mut self, range: FileRange) -> Result<Bytes, ReadError> {
         Ok(self.0.read(range))
     }
 

@@ -52,7 +52,7 @@ impl Monitor {
 
     /// Whether these connections are counted apart from a node's others. Where addresses vary, one higher limit holds for all.
     pub(crate) fn has_own_limit(&self, purpose: Purpose) -> bool {
-        purpose == Purpose::Probe && !self.varies_addresses
+        matches!(purpose, Purpose::Probe | Purpose::Repair) && !self.varies_addresses
     }
 }
 
@@ -61,6 +61,7 @@ fn destination(address: String, purpose: Option<Purpose>) -> String {
         None => format!("to {address}"),
         Some(Purpose::Replica(id)) => format!("to {address} for n{id}"),
         Some(Purpose::Bootstrap) => format!("to {address} as a bootstrap server"),
+        Some(Purpose::Repair) => format!("to {address} for a repair"),
         Some(Purpose::Probe) => format!("to {address} for probes"),
     }
 }

@@ -49,6 +49,42 @@ impl VoterMark {
     }
 }
 
+/// An event about damaged files. The last three are the limits for which the simulator excuses a node that does not heal.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum RepairMark {
+    WhileRunning,
+    StoodStill,
+    /// A second node stands still at the same time.
+    StoodStillTogether,
+    /// A running node has asked for a new start.
+    Restarted,
+    /// A peer has proved a damaged batch uncommitted.
+    CutUncommitted,
+    LostVote,
+    NoIntactCopy,
+    /// A peer has removed the batch of a hole, and the only copy of a needed batch lies behind a hole.
+    CleanedHole,
+    /// A node of a dynamic quorum has lost its vote, and each record that lists the present voters.
+    LostVoters,
+}
+
+impl RepairMark {
+    /// The name of its mark in [`Counter::Repair`].
+    pub fn name(self) -> &'static str {
+        match self {
+            RepairMark::WhileRunning => "while_running",
+            RepairMark::StoodStill => "stood_still",
+            RepairMark::StoodStillTogether => "stood_still_together",
+            RepairMark::Restarted => "restarted",
+            RepairMark::CutUncommitted => "cut_uncommitted",
+            RepairMark::LostVote => "lost_vote",
+            RepairMark::NoIntactCopy => "excused_no_intact_copy",
+            RepairMark::CleanedHole => "excused_cleaned_hole",
+            RepairMark::LostVoters => "excused_lost_voters",
+        }
+    }
+}
+
 /// A situation that the cluster or a driver has reached.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Situation<'a> {
@@ -66,6 +102,7 @@ pub(crate) enum Situation<'a> {
     FileOperation(&'a FileOp, &'a Disk),
     Snapshot(SnapshotEvent),
     Voters(VoterMark),
+    Repair(RepairMark),
 }
 
 /// How often each mark was reached.
@@ -188,6 +225,7 @@ impl Coverage {
             Situation::Recovered(cuts) => self.recovered(cuts),
             Situation::FileOperation(op, disk) => self.carries_out(op, disk),
             Situation::Snapshot(event) => self.count(Counter::Snapshot, event.name()),
+            Situation::Repair(mark) => self.count(Counter::Repair, mark.name()),
             Situation::Voters(mark) => self.count(Counter::Voters, mark.name()),
         }
     }

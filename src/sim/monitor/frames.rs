@@ -128,7 +128,7 @@ impl Monitor {
         self.count_connection(cluster, host, || to.to_string(), Some(purpose));
         // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
         let peer = match purpose {
-            Purpose::Probe => None,
+            Purpose::Probe | Purpose::Repair => None,
             _ if !self.varies_addresses => acceptor,
             Purpose::Replica(id) => Some(HostId(id.0)),
             Purpose::Bootstrap => acceptor.or(Some(host)),

@@ -48,6 +48,8 @@ pub struct Marks {
     pub(crate) keeps_log: bool,
     /// Whether a fault has damaged files since the last complete recovery. A snapshot may have made up for it.
     pub(crate) has_rot: bool,
+    /// Whether the node repairs its files in a start. The marks stay those of the intact files meanwhile.
+    pub(crate) is_held: bool,
     /// The files that a recovery has removed after such damage, and that a power loss could still bring back then.
     removed_after_rot: Vec<FileName>,
     /// The log of a core that shows its entries, which takes the place of all the above but the damage.
@@ -128,6 +130,9 @@ impl Marks {
     /// Reads the disk again after a start, a power loss or a wipe. Durable batches are still there unless a fault has damaged them,
     /// so reading begins with the segment of the last durable batch.
     pub fn reread(&mut self, disk: &Disk, committed: &MarkLog) {
+        if self.is_held {
+            return;
+        }
         self.find_snapshot(disk, committed);
         match self.snapshots.in_force {
             Some(id) => self.read_around(id, disk, committed),
@@ -175,6 +180,7 @@ impl Marks {
     /// Follows one operation that the disk has carried out.
     pub fn follow(&mut self, op: &FileOp, disk: &Disk) {
         match op {
+            _ if self.is_held => {}
             FileOp::Write { file, .. } | FileOp::Truncate { file, .. } if self.snapshots.is_replaced(*file, disk) => {}
             FileOp::Remove { file: FileName::Snapshot(_) } | FileOp::Rename { from: FileName::Snapshot(_), .. } => {
                 self.snapshots.is_stale = true;
@@ -220,15 +226,10 @@ impl Marks {
         self.read_quorum(disk);
     }
 
-    /// Records that synced bytes of the log were damaged or removed from this place on.
-    pub fn rot(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
-        self.damage = Damage::Rotten;
-        self.rot_harmlessly(disk, rotten, committed);
-    }
-
-    /// As [`Marks::rot`], if a snapshot makes up for the damage.
-    pub(crate) fn rot_harmlessly(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
+    /// Reads all files anew after their damage. The bytes of the log are damaged from this place on.
+    pub(crate) fn rot(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
         (self.rotten, self.has_rot) = (rotten, true);
+        (self.durable, self.audited) = (0, 0);
         self.reread(disk, committed);
     }
 
@@ -365,7 +366,8 @@ impl Marks {
             return;
         }
         let is_marked = disk.durable_names.contains_key(&FileName::Recovering);
-        let is_settled = disk.durable_names.contains_key(&FileName::QuorumState);
+        // A start removes a damaged quorum-state.
+        let is_settled = disk.durable_names.contains_key(&FileName::QuorumState) && !self.has_rot;
         self.damage = match (self.damage, is_marked) {
             (Damage::Rotten | Damage::Wiped, true) => Damage::Marked,
             (Damage::Marked, false) => Damage::None,

@@ -37,7 +37,7 @@ impl Replay {
     /// Copies the committed batches that are new, as far as any disk has them.
     fn copy(&mut self, committed: &MarkLog, hosts: &[Host]) {
         for mark in committed.iter_from(self.batches.len()) {
-            let read = |host: &Host| host.marks.batch(&host.disk, host.marks.view().log.find(mark.base)?);
+            let read = |host: &Host| host.marks.batch(host.marked_disk(), host.marks.view().log.find(mark.base)?);
             let Some(batch) = hosts.iter().filter_map(read).find(|batch| BatchMark::of(batch) == *mark) else { return };
             self.batches.push(batch);
         }

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use bytes::Bytes;
 
+use crate::check::MarkLog;
 use crate::check::event::ObservedEvent;
 use crate::check::{BatchMark, WrittenVoters};
 use crate::ids::{Offset, ReplicaKey};
@@ -67,10 +68,23 @@ impl RunJudge {
             return;
         }
         for output in outputs {
-            if let Output::File(queued) = output {
+            if let Output::File(queued) = output
+                && !self.is_patch(&cluster.hosts[host], &queued.op)
+            {
                 self.read_voters(cluster, host, &queued.op);
             }
         }
+    }
+
+    /// Whether a damaged node writes a committed batch of its log again, which changes no voters.
+    fn is_patch(&self, host: &Host, op: &FileOp) -> bool {
+        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (host.has_had_damage, op) else {
+            return false;
+        };
+        let first =
+            bytes.first().and_then(|bytes| RecordBatch::parse_from(bytes, 0).ok()).map(|batch| BatchMark::of(&batch));
+        let is_in = |log: &MarkLog| first.is_some_and(|first| log.at(first.base) == Some(first));
+        is_in(host.marks.view().log) && is_in(self.ledger().committed())
     }
 
     /// Reads the voter records in an operation that a node of any core queues.

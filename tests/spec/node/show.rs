@@ -21,6 +21,7 @@ pub fn output(output: &Output) -> Option<String> {
         Output::Complaint { line, .. } => Some(format!("complains: {line}")),
         Output::Stopped => Some("stopped".into()),
         Output::Warning(line) => Some(format!("complains: {line}")),
+        Output::Waits(wait) => Some(format!("says: {wait}")),
         Output::Conflict(conflict) => Some(format!("conflict: {conflict}")),
         Output::Note(_) | Output::SnapshotNote(_) | Output::VoterNote(_) | Output::Adopted { .. } => None,
         Output::File(_) | Output::RaiseRecoveryPoint(_) | Output::Load { .. } | Output::Frame { .. } => None,

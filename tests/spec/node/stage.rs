@@ -17,7 +17,7 @@ use bytes::Bytes;
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey, uuid_to_text};
 use kraftbed::internal::node::{Config, Input, MachineKind, Node, Output};
-use kraftbed::internal::node::{Decision, KafkaWrites, Machine, StartSettings, VoterSource, decide};
+use kraftbed::internal::node::{Decision, KafkaWrites, Machine, ReadError, StartSettings, VoterSource, decide};
 use kraftbed::internal::protocol::ConnectionId;
 use kraftbed::log::SnapshotSettings;
 use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
@@ -259,7 +259,7 @@ impl Stage {
 }
 
 impl Machine for Stage {
-    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
+    fn read(&mut self, range: FileRange) -> Result<Bytes, ReadError> {
         Ok(self.bytes(range))
     }
 
@@ -286,7 +286,7 @@ fn start_settings(config: Config) -> StartSettings {
         names_cluster: false,
         directory_id: None,
         is_staggered: false,
-        is_loss_accepted: false,
+        at_hole: Default::default(),
     }
 }
 

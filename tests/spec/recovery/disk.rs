@@ -237,9 +237,17 @@ pub fn options() -> RecoveryOptions {
 pub fn recover(
     disk: &mut Disk,
     options: &RecoveryOptions,
+    repairs: impl FnMut(&FileOp),
+) -> Result<(Recovered, Layout), RecoveryError> {
+    drive(Recovery::new(&disk.listing(), options.clone(), SnapshotSettings::default()), disk, repairs)
+}
+
+/// The same for a recovery that has begun.
+pub fn drive(
+    mut recovery: Recovery,
+    disk: &mut Disk,
     mut repairs: impl FnMut(&FileOp),
 ) -> Result<(Recovered, Layout), RecoveryError> {
-    let mut recovery = Recovery::new(&disk.listing(), options.clone(), SnapshotSettings::default());
     loop {
         match recovery.demand()? {
             Demand::Read(range) => recovery.supply(disk.read(range)),

@@ -3,7 +3,7 @@
 //! | command | does |
 //! |---|---|
 //! | `format` | formats the directory and shows how |
-//! | `open [segment=B] [preallocate=B] [only_voter]` | recovers the directory (formats it silently if need be) and shows repairs and result |
+//! | `open [segment=B] [preallocate=B] [only_voter] [stop_at_holes]` | recovers the directory (formats it silently if need be) and shows repairs and result |
 //! | `adopt`, `append BASE..END@EPOCH…`, `truncate END`, `quorum …`, `recovering EPOCH\|none`, `point N`, `close` | plan an operation, show its file operations, and do them |
 //! | `only N` | the next operation stops after N file operations |
 //! | `kill`, `power keep=all\|none` | forget the incarnation; lose what is unsynced |
@@ -15,17 +15,17 @@ use std::error::Error;
 
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::log::Snapshot;
 use kraftbed::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{
     DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, RecoveryOptions, SnapshotId, Stored,
 };
+use kraftbed::log::{Recovery, Snapshot, SnapshotSettings};
 use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;
 
 use crate::scripts::run_scripts;
 
-use super::disk::{Disk, Loss, options, recover};
+use super::disk::{Disk, Loss, drive, options};
 
 type Output = Result<String, Box<dyn Error>>;
 
@@ -60,7 +60,7 @@ impl Runner for Script {
         match (command.name.as_str(), &words[..]) {
             ("format", []) => Ok(self.format(Layout::format)),
             ("format", ["new_voter"]) => Ok(self.format(Layout::format_new_voter)),
-            ("open", flags) => self.open(&keys, flags.contains(&"only_voter")),
+            ("open", flags) => self.open(&keys, flags),
             ("adopt", []) => self.plan(DiskOp::Adopt),
             ("append", ranges) => self.append(ranges),
             ("truncate", [end]) => {
@@ -103,7 +103,7 @@ impl Runner for Script {
 }
 
 impl Script {
-    fn open(&mut self, keys: &[(String, String)], is_only_voter: bool) -> Output {
+    fn open(&mut self, keys: &[(String, String)], flags: &[&str]) -> Output {
         let number = |wanted: &str, default: u64| {
             let found = keys.iter().find(|(key, _)| key == wanted);
             found.map_or(Ok(default), |(_, value)| value.parse())
@@ -111,14 +111,18 @@ impl Script {
         let options = RecoveryOptions {
             segment_bytes: number("segment", 1 << 20)?,
             preallocate_bytes: number("preallocate", 0)?,
-            is_only_voter,
+            is_only_voter: flags.contains(&"only_voter"),
             ..options()
         };
         let mut out = String::new();
         if self.disk.content(FileName::MetaProperties).is_none() {
             self.format(Layout::format);
         }
-        let result = recover(&mut self.disk, &options, |op| out.push_str(&format!("repair: {}\n", shown(op))));
+        let mut recovery = Recovery::new(&self.disk.listing(), options, SnapshotSettings::default());
+        if flags.contains(&"stop_at_holes") {
+            recovery.stop_at_holes();
+        }
+        let result = drive(recovery, &mut self.disk, |op| out.push_str(&format!("repair: {}\n", shown(op))));
         let (recovered, layout) = match result {
             Ok(recovered) => recovered,
             Err(error) => return Ok(format!("{out}refused: {error}\n")),

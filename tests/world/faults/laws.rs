@@ -198,6 +198,10 @@ impl<'a> Follower<'a> {
                 node.high_watermark = node.high_watermark.max(to.0);
             }
             EventKind::Note(_) => {}
+            // Its process runs, and waits for the records that `rot` has damaged.
+            EventKind::State(what) if what.to_string().starts_with("stands still") => {
+                self.model.node(event.place).must_run_by = None;
+            }
             EventKind::State(what) if what.to_string().contains("snapshot") => {
                 self.model.node(event.place).has_log_start = true
             }

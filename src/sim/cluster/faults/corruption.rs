@@ -55,14 +55,14 @@ impl Victim<'_> {
     fn recovery_point(&self, stream: &mut Stream) -> Option<Harm> {
         let is_missing = stream.chance(1, 2) && has_log_id(self.disk);
         let kind = if is_missing { HarmKind::Missing } else { garbled() };
-        (!self.content(FileName::RecoveryPoint).is_empty()).then_some(Harm { file: FileName::RecoveryPoint, kind })
+        (!self.disk.content(FileName::RecoveryPoint).is_empty()).then_some(Harm { file: FileName::RecoveryPoint, kind })
     }
 
     /// Damages a file that is neither a segment nor a snapshot with records.
     fn other_file(&self, stream: &mut Stream) -> Option<Harm> {
         let is_settled = |file: &&FileName| match **file {
             FileName::Index(base) | FileName::TimeIndex(base) => {
-                self.is_sealed(base) && !self.content(**file).is_empty()
+                self.is_sealed(base) && !self.disk.content(**file).is_empty()
             }
             _ => false,
         };
@@ -73,9 +73,11 @@ impl Victim<'_> {
             6 => FileName::PartitionMetadata,
             7 => FileName::MetaProperties,
             8 => [FileName::QuorumState, FileName::RecoveryPoint][stream.index(2)],
+            // Without a committed batch, only this file names the voters.
+            _ if self.committed_end == Offset::ZERO => return None,
             _ => FileName::Snapshot(SnapshotId::BOOTSTRAP),
         };
-        let content = Some(self.content(file)).filter(|content| !content.is_empty())?;
+        let content = Some(self.disk.content(file)).filter(|content| !content.is_empty())?;
         let at = stream.index(content.len());
         let kind = match (stream.index(6), file) {
             (0, _) => HarmKind::Missing,
@@ -83,6 +85,8 @@ impl Victim<'_> {
             (2, FileName::Index(_) | FileName::TimeIndex(_) | FileName::Snapshot(_)) => HarmKind::Cut { length: at },
             (2, _) => HarmKind::Overwritten { at: 0, bytes: vec![0; content.len()] },
             (_, FileName::Index(_) | FileName::TimeIndex(_)) => flip(content, at, stream),
+            // Cleaning may remove the batches that contradict a changed digit.
+            (_, FileName::LeaderEpochCheckpoint) if self.is_running && !self.marks.keeps_log => garbled(),
             (_, FileName::LeaderEpochCheckpoint) => self.changed_digit(content, stream)?,
             (_, FileName::Snapshot(_)) => flip(content, content.len() - 1, stream),
             _ => HarmKind::Cut { length: 1 },
@@ -109,7 +113,7 @@ impl Victim<'_> {
 
     fn snapshot(&self, id: SnapshotId, stream: &mut Stream) -> Harm {
         let file = FileName::Snapshot(id);
-        let content = self.content(file);
+        let content = self.disk.content(file);
         let at = stream.index(content.len());
         let kind = match stream.index(5) {
             0 => HarmKind::Cut { length: at },
@@ -139,7 +143,7 @@ impl Victim<'_> {
         let index = stream.between(least as u64, self.batches as u64 - 1) as usize;
         let (segment, from, to) = self.marks.place(index);
         let (file, at) = (FileName::Segment(segment), from + stream.index(to - from));
-        let (content, epoch) = (self.content(file), self.marks.view().log[index].epoch.0);
+        let (content, epoch) = (self.disk.content(file), self.marks.view().log[index].epoch.0);
         let with_epoch = |epoch: u32| HarmKind::Overwritten { at: from + 12, bytes: epoch.to_be_bytes().to_vec() };
         let missing = |file| Harm { file, kind: HarmKind::Missing };
         let may_shrink = !self.is_running || self.is_sealed(segment);
@@ -157,10 +161,11 @@ impl Victim<'_> {
             (3, _) if may_shrink && (segment > Offset::ZERO || self.next_segment(segment) > Some(Offset(1))) => {
                 HarmKind::Missing
             }
-            (4, Some(lower)) => {
+            // Only the batch before shows that the epoch falls, so no cleaning may remove that batch.
+            (4, Some(lower)) if from > 0 || self.marks.keeps_log => {
                 return vec![Harm { file, kind: with_epoch(lower) }, missing(FileName::LeaderEpochCheckpoint)];
             }
-            (5, _) if !self.content(FileName::RecoveryPoint).is_empty() => {
+            (5, _) if !self.disk.content(FileName::RecoveryPoint).is_empty() => {
                 return vec![Harm { file: FileName::RecoveryPoint, kind: garbled() }];
             }
             (6, _) => with_epoch(epoch + 1),
@@ -188,10 +193,6 @@ impl Victim<'_> {
             FileName::Segment(next) if next > base => Some(next),
             _ => None,
         })
-    }
-
-    fn content(&self, file: FileName) -> &[u8] {
-        self.disk.names.get(&file).map_or(&[], |&number| &self.disk.files[number].cache)
     }
 }
 

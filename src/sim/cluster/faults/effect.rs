@@ -75,7 +75,7 @@ pub(crate) enum Effect {
     Wipe { host: HostId },
     /// A wipe, after which the disk is formatted in this way.
     Reformat { host: HostId, format: Format, controllers: Option<Vec<HostId>> },
-    /// A wipe of a node that refuses to start.
+    /// A wipe of a node that cannot heal, and has no backup.
     ReplaceDisk { host: HostId },
     /// A power loss, followed by `Corrupt` if synced bytes are left for that.
     Rot { host: HostId, restart: PlannedRestart },
@@ -247,7 +247,7 @@ impl Cluster<'_> {
                 return self.plan_restart(hooks, host, restart);
             }
             Effect::RotWhileRunning { host } => self.rot_while_running(hooks, host),
-            Effect::Corrupt { host, ref harms } => self.hosts[host].hide_damage(harms.clone()),
+            Effect::Corrupt { host, ref harms } => self.hide_damage(host, harms),
             Effect::DamageFile { host, .. } => self.servers_mut().note_damage(host),
             Effect::FailSync { host } => {
                 self.power_off(hooks, host);

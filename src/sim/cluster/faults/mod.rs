@@ -11,7 +11,7 @@
 //! | `cuts` | links that are cut |
 //! | [`impaired`], [`held`] | faults that last on single nodes and links, and the list of those in force |
 //! | `moves` | nodes that restart at other addresses |
-//! | `rot`, `corruption`, `advice` | damage to synced bytes, its kinds, and the operator who follows the node's advice |
+//! | `rot`, `corruption`, `backups` | damage to synced bytes, its kinds, and the operator of a node that cannot heal |
 //! | `wrong_disk` | a node that runs on the disk of another quorum |
 //! | `healing` | the end of all faults |
 //! | `courses` | from when to when each lasting fault is in force, for stories |
@@ -21,7 +21,7 @@
 //!
 //! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
 
-mod advice;
+mod backups;
 mod corruption;
 mod courses;
 pub(crate) mod cuts;

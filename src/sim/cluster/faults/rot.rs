@@ -3,24 +3,27 @@
 //! A node must notice the damage (R11, R27). So only those records are damaged for which it has promised that: the records below its
 //! recovery point, and all that it synced a second ago. Damage of newer records looks like a torn write.
 //!
-//! `corruption` draws the damage. It stays [hidden](crate::sim::hosts::hidden_damage) from the judge until a start sees it, and
-//! `advice` has the operator who deals with it. `adapter_nodes/file_damage.rs` has the damage of whole servers.
+//! `corruption` draws the damage, of any number of files on any number of nodes. It spares the last intact copy of a committed batch,
+//! and only a minority may lose its vote. The damage stays [hidden](crate::sim::hosts::hidden_damage) from the judge until a start.
+//! `backups` has the operator of a node that cannot heal. `adapter_nodes/file_damage.rs` has the damage of whole servers.
 
-use bytes::Bytes;
+use std::ops::Range;
 
 use crate::check::Damage;
 use crate::check::event::{DamageEvent, ObservedEvent};
 use crate::ids::Offset;
-use crate::log::{FileName, FileOp, FileRange, Kept};
+use crate::log::{FileName, FileOp, Recovered, Snapshot};
 use crate::node::start::Decision;
-use crate::record::RecordBatch;
+use crate::record::HEADER_BYTES;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::corruption::{Victim, has_log_id};
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::Disk;
 use crate::sim::hosts::Host;
-use crate::sim::hosts::hidden_damage::{Harm, HarmKind, HiddenDamage};
+use crate::sim::hosts::copies::has_all_copies;
+use crate::sim::hosts::hidden_damage::{Harm, HarmKind};
+use crate::sim::monitor::coverage::RepairMark;
 use crate::sim::monitor::marks::{DamagePoint, Marks};
 use crate::time::Instant;
 use crate::trace::event::SnapshotEvent;
@@ -32,7 +35,7 @@ impl Cluster<'_> {
             return self.may_damage_server(host);
         }
         let state = &self.hosts[host];
-        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.hidden_damage.is_none();
+        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.damaged_start.is_none();
         self.may_vote_later(host)
             && state.is_started()
             && is_sound
@@ -71,80 +74,131 @@ impl Cluster<'_> {
         shared.checked_sub(1).map_or(Offset::ZERO, |last| log[last].end)
     }
 
+    /// Draws damage again and again, and keeps each that the budget allows.
     fn corrupt(&mut self, hooks: &mut impl Hooks, host: HostId, below: Offset) {
         let (committed_end, is_running) = (self.committed_end_of(host), self.hosts[host].is_up());
-        let Host { disk, marks, stream, .. } = &mut self.hosts[host];
-        let victim = Victim { disk, marks, batches: batches_below(marks, below), committed_end, is_running };
-        let harms = victim.draw(stream);
+        let may_cost_vote = self.hosts[host].hidden_damage.may_cost_vote || hooks.may_lose_vote(self, host);
+        let stream = &mut self.hosts[host].stream;
+        let mut wanted = if stream.chance(1, 2) { 1 } else { stream.between(2, DRAWS_MAX) };
+        let before = self.hosts[host].hidden_damage.clone();
+        for _ in 0..2 * DRAWS_MAX {
+            let Host { disk, marks, stream, hidden_damage, .. } = &mut self.hosts[host];
+            let victim = Victim { disk, marks, batches: batches_below(marks, below), committed_end, is_running };
+            let (harms, kept) = (victim.draw(stream), hidden_damage.clone());
+            if !harms.iter().all(|harm| kept.harms.iter().all(|known| harm.may_stand_beside(known))) {
+                continue;
+            }
+            wanted -= u64::from(!harms.is_empty());
+            self.hide_damage(host, &harms);
+            let is_allowed = self.spares_last_copies(host) && self.hosts[host].can_reveal_damage(&kept.harms);
+            if !is_allowed || self.hosts[host].hidden_damage.may_cost_vote && !may_cost_vote {
+                wanted += u64::from(!harms.is_empty());
+                self.hosts[host].hidden_damage = kept;
+            }
+            if wanted == 0 {
+                break;
+            }
+        }
+        let earlier = before.harms.len();
+        let harms = std::mem::replace(&mut self.hosts[host].hidden_damage, before).harms.split_off(earlier);
         if !harms.is_empty() {
             self.inject(hooks, Source::Machine, Effect::Corrupt { host, harms });
         }
     }
 
-    /// A start has seen the damage, and goes on. Tells the marks and the judge what the node has lost. Returns whether a segment is
-    /// damaged.
-    pub(in crate::sim::cluster) fn reveal_damage(&mut self, host: HostId, decision: &Decision) -> bool {
-        let has_lost_records = decision.ready.recovered.recovering.is_some();
-        let waits_alone = has_lost_records && self.has_no_other_voter(host);
-        self.show(Some(host), ObservedEvent::Damage(DamageEvent::Seen { waits_alone }));
-        let start = decision.ready.recovered.start;
-        if self.hosts[host].marks.keeps_log && start > self.hosts[host].disk.log_start() {
-            self.show(Some(host), ObservedEvent::Damage(DamageEvent::SkipsKeptRecords { start }));
+    pub(super) fn hide_damage(&mut self, host: HostId, harms: &[Harm]) {
+        let committed_end = self.committed_end_of(host);
+        let state = &mut self.hosts[host];
+        state.has_had_damage = true;
+        state.hidden_damage.harms.extend_from_slice(harms);
+        // Another core gives records only while it leads, and may have removed them.
+        let has_other_cores = self.foreign_nodes.has_any() && !harms.is_empty();
+        state.hidden_damage.may_cost_vote |= has_other_cores || state.damage_may_cost_vote(committed_end);
+    }
+
+    /// The only voter needs a backup for any damage.
+    fn spares_last_copies(&self, victim: HostId) -> bool {
+        self.plan.beyond_budget
+            || self.has_no_other_voter(victim)
+            || self.foreign_nodes.has_any()
+            || self.has_all_copies_without(None)
+    }
+
+    /// Whether the voters besides this node have an intact copy of each committed batch that is damaged anywhere.
+    pub(crate) fn has_all_copies_without(&self, node: Option<HostId>) -> bool {
+        let is_left = |voter: &&HostId| Some(**voter) != node && Some(**voter) != self.faults.absent;
+        let voters = Vec::from_iter(self.roster.voters().iter().filter(is_left).map(|&voter| &self.hosts[voter]));
+        !self.hosts.has_hidden_damage() || has_all_copies(&self.hosts, &voters, self.monitor.ledger().committed())
+    }
+
+    /// Gives a start the damaged bytes themselves.
+    pub(in crate::sim::cluster) fn write_damage(&mut self, host: HostId) {
+        if !self.hosts[host].harms().iter().all(Harm::is_derived) {
+            self.begin_damaged_start(host);
         }
+    }
+
+    /// A log that is cleaned needs room for the files of a peer.
+    pub(in crate::sim::cluster) fn begin_damaged_start(&mut self, host: HostId) {
+        let spare_bytes = if self.hosts[host].marks.keeps_log { 0 } else { u64::from(u32::MAX) };
+        self.hosts[host].begin_damaged_start(self.monitor.ledger().committed(), spare_bytes);
+    }
+
+    /// A start on a damaged disk goes on. The marks read the real bytes, and the judge learns what the node has lost.
+    pub(in crate::sim::cluster) fn reveal_damage(&mut self, host: HostId, decision: &Decision) {
+        if !self.hosts[host].is_harmed() {
+            return;
+        }
+        let recovered = &decision.ready.recovered;
+        let has_marker = recovered.recovering.is_some();
+        let waits_alone = has_marker && self.has_no_other_voter(host);
+        self.show(Some(host), ObservedEvent::Damage(DamageEvent::Seen { waits_alone }));
+        if self.hosts[host].marks.keeps_log && recovered.start > self.hosts[host].marked_disk().log_start() {
+            self.show(Some(host), ObservedEvent::Damage(DamageEvent::SkipsKeptRecords { start: recovered.start }));
+        }
+        let shared_end = self.committed_end_of(host);
         let (state, committed) = (&mut self.hosts[host], self.monitor.ledger().committed());
-        let Some(HiddenDamage { harms, .. }) = state.hidden_damage.take_if(|it| !it.harms[0].is_derived()) else {
-            return false;
-        };
-        // A killed process may have named a snapshot that the marks do not know yet.
-        write_back(&mut state.disk);
-        state.marks.reread(&state.disk, committed);
-        harms.iter().for_each(|harm| harm.write_to(&mut state.disk));
-        write_back(&mut state.disk);
-        let first = &harms[0];
-        let given_up = decision.repairs.discarded.iter().filter(|discarded| discarded.is_damaged);
-        for file in given_up.map(|discarded| discarded.file).chain([first.file]) {
-            if let FileName::Snapshot(id) = file {
+        let point = state.first_wrong_place(recovered);
+        let Some(start) = state.end_damaged_start(recovered.start..recovered.snapshots.skipped_end) else { return };
+        let may_cost_vote = std::mem::take(&mut state.hidden_damage.may_cost_vote);
+        let (former_end, had_vote) = (state.marks.view().durable_end(), state.marks.view().quorum.is_some());
+        let given_up = decision.repairs.discarded.iter().filter(|discarded| discarded.is_damaged).map(|it| it.file);
+        for file in start.harms.iter().map(|harm| harm.file).chain(given_up) {
+            // A peer's snapshot may have taken the place of the damaged one.
+            if let FileName::Snapshot(id) = file
+                && Snapshot::parse(id, &state.disk.content(file).to_vec().into()).is_err()
+            {
                 state.marks.distrust(id);
             }
         }
-        let point = match first.file {
-            FileName::Segment(segment) => Some(DamagePoint { segment, at: first.wrong_bytes().start }),
-            _ => None,
-        };
-        // A node may prefer to fetch the records that a snapshot makes up for.
-        let is_harmless = |harm: &Harm| is_made_up_for(harm, &state.marks, &state.disk);
-        let keeps_point = harms.iter().filter(|harm| harm.file == FileName::RecoveryPoint).all(is_harmless);
-        match is_harmless(first) && keeps_point && !(has_lost_records && point.is_some()) {
-            true => state.marks.rot_harmlessly(&state.disk, point, committed),
-            false => state.marks.rot(&state.disk, point, committed),
-        }
+        state.marks.rot(&state.disk, point, committed);
+        let has_shrunk = state.marks.view().durable_end() < former_end;
+        // The quorum has committed other records in the place of the lost ones.
+        let is_overruled = committed.at(shared_end).is_some() && shared_end <= recovered.end;
+        let has_proof = start.has_claimed_proof || is_overruled;
+        let has_lost_point = start.harms.iter().any(|harm| is_loss_of_point(harm, &start.intact));
+        let has_lost_vote = had_vote && state.marks.view().quorum.is_none();
+        // A lone voter has no other to ask, and a node of a dynamic quorum takes a new key (R24). Neither writes a marker. So their
+        // damage ends as after a wipe: when the node has a quorum-state again.
         let writes_no_marker = self.roster.is_only_voter(host) || self.membership.may_change();
-        if writes_no_marker && first.file == FileName::QuorumState {
-            // The log is whole. A lone voter has no other to ask, and a node of a dynamic quorum takes a new key (R24). Neither
-            // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
-            state.marks.damage = Damage::Wiped;
+        let damage = match () {
+            () if state.marks.damage != Damage::None => state.marks.damage,
+            () if has_lost_vote && writes_no_marker => Damage::Wiped,
+            () if has_marker && !may_cost_vote => Damage::None,
+            () if has_marker || has_lost_vote || has_shrunk && !has_proof => Damage::Rotten,
+            () if has_lost_point && !self.roster.is_only_voter(host) => Damage::Rotten,
+            () => Damage::None,
+        };
+        state.marks.damage = damage;
+        match point.filter(|_| has_shrunk) {
+            _ if damage != Damage::None => self.count_repair(RepairMark::LostVote),
+            Some(DamagePoint { segment, .. }) if has_marker => {
+                self.show(Some(host), ObservedEvent::Damage(DamageEvent::Cuts { file: FileName::Segment(segment) }));
+            }
+            Some(_) => self.count_repair(RepairMark::CutUncommitted),
+            None => {}
         }
         self.see_damage(host);
-        point.is_some()
-    }
-
-    /// Shows the judge a repair that takes intact records out of a damaged log. Cleaning is no repair: the retention must allow it.
-    pub(in crate::sim::cluster) fn show_removal(&mut self, host: HostId, op: &FileOp) {
-        let state = &self.hosts[host];
-        let (file, from) = match *op {
-            FileOp::Remove { file: file @ FileName::Segment(_) } if state.repairs_damage => (file, 0),
-            FileOp::Truncate { file, length } if state.repairs_damage => (file, length as usize),
-            _ => return,
-        };
-        let Some((&number, decision)) = state.disk.names.get(&file).zip(state.decision.as_ref()) else { return };
-        let bytes = Bytes::copy_from_slice(&state.disk.files[number].cache);
-        let has_batch_at =
-            |at: usize| bytes.get(at + MAGIC_AT) == Some(&2) && RecordBatch::parse_from(&bytes, at).is_ok();
-        let is_cleaning = decision.repairs.cleaning.contains(op);
-        if !is_cleaning && (from..bytes.len()).any(has_batch_at) {
-            let is_kept = decision.repairs.aside.iter().any(|aside| aside.file == file && aside.kept == Kept::Whole);
-            self.show(Some(host), ObservedEvent::Damage(DamageEvent::Removes { file, is_kept }));
-        }
     }
 
     /// Whether the node is the only voter for the whole run.
@@ -159,44 +213,111 @@ impl Cluster<'_> {
 }
 
 impl Host {
-    pub(super) fn hide_damage(&mut self, harms: Vec<Harm>) {
-        self.hidden_damage = Some(HiddenDamage { harms, is_reported: false });
+    /// The place from which a start has given up the bytes of the log. The marks cannot see by themselves that a sector is unreadable,
+    /// or that a batch has the wrong epoch.
+    fn first_wrong_place(&mut self, recovered: &Recovered) -> Option<DamagePoint> {
+        let first_lost = self.marks.view().log.find(recovered.end).filter(|&index| index >= self.marks.cleaned());
+        let log_end = first_lost.map(|index| self.marks.place(index));
+        let unread = self.harms().iter().filter_map(|harm| match harm.file {
+            FileName::Segment(segment) if segment >= recovered.snapshots.skipped_end => {
+                let in_segment = log_end.filter(|(base, ..)| *base == segment);
+                Some((segment, in_segment.map_or(harm.wrong_bytes().start, |(_, from, _)| from)))
+            }
+            _ => None,
+        });
+        let cuts = recovered.cuts.iter().filter_map(|cut| match cut.file {
+            FileName::Segment(segment) => Some((segment, cut.at as usize)),
+            _ => None,
+        });
+        let unread = unread.min();
+        let first_wrong = cuts.chain(unread).min();
+        // The unreadable sectors become readable when this start goes on. A later start must still find the same end of the log.
+        if let Some((segment, at)) = unread.filter(|unread| Some(*unread) == first_wrong) {
+            let kind = HarmKind::Overwritten { at, bytes: vec![0; HEADER_BYTES] };
+            Harm { file: FileName::Segment(segment), kind }.write_to(&mut self.disk);
+        }
+        first_wrong.map(|(segment, at)| DamagePoint { segment, at })
     }
 
     /// Follows a file operation of the node, which may remove or replace a damaged file.
     pub(in crate::sim::cluster) fn follow_damage(&mut self, op: &FileOp) {
-        let Some(first) = self.harms().first().cloned() else { return };
+        if self.harms().is_empty() {
+            return;
+        }
         self.follow_harms(op);
         // No node reads the content of a snapshot once it has a later one, unless that is lost too.
-        if let FileName::Snapshot(id) = first.file
-            && (Offset(1)..self.marks.covered()).contains(&id.end)
-            && self.hidden_damage.take().is_some()
-        {
+        let outdated = self.harms().iter().find_map(|harm| match harm.file {
+            FileName::Snapshot(id) if (Offset(1)..self.marks.covered()).contains(&id.end) => Some(id),
+            _ => None,
+        });
+        if let Some(id) = outdated {
+            let file = FileName::Snapshot(id);
+            self.retain_harms(|harm| harm.file != file);
             self.marks.distrust(id);
             // The file keeps the size that the node counts for its retention.
-            let bytes = vec![0; self.disk.read(FileRange { file: first.file, at: 0, length: u64::MAX }).len()];
-            Harm { kind: HarmKind::Overwritten { at: 0, bytes }, ..first }.write_to(&mut self.disk);
+            let bytes = vec![0; self.disk.content(file).len()];
+            Harm { file, kind: HarmKind::Overwritten { at: 0, bytes } }.write_to(&mut self.disk);
         }
+    }
+
+    /// No checksum covers the epoch of a batch, nor `leader-epoch-checkpoint`, so each is the evidence against the other. Their damage
+    /// must come from one draw, which chooses a change that shows. A changed digit also needs the batches at which epochs change.
+    /// Only that file shows that a log has lost its first segment. Two batches with the same wrong epoch overrule it.
+    /// Before a node has stored the id of its log, only bytes that are no batch show that it has had a recovery point.
+    fn can_reveal_damage(&self, earlier: &[Harm]) -> bool {
+        let log = self.marks.view().log;
+        let hits = |harm: &Harm, is_evidence: &dyn Fn(usize, Range<usize>) -> bool| {
+            let is_hit = |index| {
+                let ((segment, from, to), lost) = (self.marks.place(index), harm.lost_bytes());
+                let in_batch = lost.start.saturating_sub(from)..lost.end.saturating_sub(from);
+                harm.file == FileName::Segment(segment)
+                    && lost.start < to
+                    && from < lost.end
+                    && is_evidence(index, in_batch)
+            };
+            matches!(harm.file, FileName::Segment(_)) && (self.marks.cleaned()..log.len()).any(is_hit)
+        };
+        let is_epoch_field = |_, bytes: Range<usize>| EPOCH_FIELD.start <= bytes.start && bytes.end <= EPOCH_FIELD.end;
+        let begins_epoch =
+            |index: usize, _| index < self.marks.cleaned() + 3 || log[index - 3].epoch != log[index].epoch;
+        let clash = |one: &Harm, other: &Harm| {
+            let hides_beginning = *other == Harm { file: FileName::Segment(Offset::ZERO), kind: HarmKind::Missing };
+            let is_digit = matches!(one.kind, HarmKind::Overwritten { at, .. } if at > 0);
+            let may_confirm = hits(one, &is_epoch_field) && hits(other, &is_epoch_field);
+            let is_unnoticed_point = one.file == FileName::RecoveryPoint && !is_loss_of_point(one, &self.disk);
+            let leaves_no_bytes = other.lost_bytes().len() > 1 && matches!(other.file, FileName::Segment(_));
+            may_confirm
+                || is_unnoticed_point && leaves_no_bytes
+                || one.file == FileName::LeaderEpochCheckpoint
+                    && (hides_beginning || hits(other, &is_epoch_field) || is_digit && hits(other, &begins_epoch))
+        };
+        let mut pairs = self.harms()[earlier.len()..].iter().flat_map(|new| earlier.iter().map(move |old| (new, old)));
+        !pairs.any(|(new, old)| clash(new, old) || clash(old, new))
     }
 
     /// Follows a note of the node about its log.
     pub(in crate::sim::cluster) fn follow_damage_note(&mut self, event: SnapshotEvent) {
-        match event {
-            SnapshotEvent::Damaged => self.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = true),
-            // The install lowers the recovery point, after which damage would look like a torn write, and removes all segments.
-            SnapshotEvent::Installing => self.retain_harms(|harm| !matches!(harm.file, FileName::Segment(_))),
-            _ => {}
+        // The install lowers the recovery point, after which damage would look like a torn write, and removes all segments.
+        if event == SnapshotEvent::Installing {
+            self.retain_harms(|harm| !matches!(harm.file, FileName::Segment(_)));
         }
     }
 
-    /// Ends the damage of a missing index whose segment is gone. A start removes such an index, but cannot see this one.
-    pub(in crate::sim::cluster) fn remove_missing_orphan(&mut self) {
-        let Some(&Harm { file, kind: HarmKind::Missing }) = self.harms().first() else { return };
-        let (FileName::Index(base) | FileName::TimeIndex(base)) = file else { return };
-        if !self.disk.names.contains_key(&FileName::Segment(base)) {
-            let removal = FileOp::Remove { file };
-            self.disk.carry_out(&removal);
-            self.follow_harms(&removal);
+    /// Ends the damage of each missing file whose records are gone. A start removes such a file, but cannot see this one.
+    pub(in crate::sim::cluster) fn remove_missing_orphans(&mut self) {
+        for Harm { file, kind } in self.harms().to_vec() {
+            let is_orphan = match file {
+                FileName::Index(base) | FileName::TimeIndex(base) => {
+                    !self.disk.names.contains_key(&FileName::Segment(base))
+                }
+                // The start has written this file again, unless the log is empty.
+                _ => file == FileName::LeaderEpochCheckpoint,
+            };
+            if kind == HarmKind::Missing && is_orphan {
+                let removal = FileOp::Remove { file };
+                self.disk.carry_out(&removal);
+                self.follow_harms(&removal);
+            }
         }
     }
 
@@ -216,31 +337,9 @@ fn can_rot(Host { marks, disk, .. }: &Host, promised: Offset) -> bool {
     batches_below(marks, point) > 0 && point >= marks.covered()
 }
 
-/// Whether the node need not lose a record or a vote by this damage.
-fn is_made_up_for(harm: &Harm, marks: &Marks, disk: &Disk) -> bool {
-    match harm.file {
-        FileName::Segment(segment) => {
-            let is_next =
-                |file: &FileName| matches!(*file, FileName::Segment(base) if segment < base && base <= marks.covered());
-            !marks.keeps_log && disk.names.keys().any(is_next)
-        }
-        FileName::Snapshot(_) => disk.log_start() <= marks.covered(),
-        FileName::RecoveryPoint => harm.kind == HarmKind::Missing && !has_log_id(disk),
-        _ => false,
-    }
-}
-
-/// Makes all that the cache has durable, as a kernel does after some time.
-fn write_back(disk: &mut Disk) {
-    for (_, file) in disk.files.iter_mut().filter(|(_, file)| file.is_dirty()) {
-        let cached = std::mem::take(&mut file.cache);
-        file.settle(cached);
-    }
-    disk.pending.clear();
-    disk.durable_names.clone_from(&disk.names);
-    if disk.is_ordered() {
-        disk.begin_journal();
-    }
+/// That a recovery point is missing shows only once the node has stored the id of its log.
+fn is_loss_of_point(harm: &Harm, intact: &Disk) -> bool {
+    harm.file == FileName::RecoveryPoint && (harm.kind != HarmKind::Missing || has_log_id(intact))
 }
 
 /// The number of batches that begin below an offset.
@@ -260,47 +359,15 @@ pub(super) fn damage_in_words(harms: &[Harm]) -> String {
             HarmKind::Unreadable { at } => format!("{name} cannot be read at byte {at}"),
         }
     };
-    match harms {
-        [first, _, _, ..] => format!("{}, and {} more files", words(first), harms.len() - 1),
-        _ => harms.iter().map(words).collect::<Vec<_>>().join(", and "),
+    let named = Vec::from_iter(harms.iter().take(DRAWS_MAX as usize).map(words)).join(", and ");
+    match harms.len().checked_sub(DRAWS_MAX as usize) {
+        Some(more @ 1..) => format!("{named}, and {more} more files"),
+        _ => named,
     }
 }
 
-/// The position of the magic byte in a batch.
-const MAGIC_AT: usize = 16;
+/// The most times that one fault draws damage for one node.
+const DRAWS_MAX: u64 = 4;
 
-#[cfg(test)]
-mod tests {
-    use crate::outcome::Verdict;
-    use crate::scenario::Scenario;
-    use crate::sim::runner::{RunOptions, run};
-    use crate::trace::recorder::Trace;
-    use crate::trace::{Event, EventKind};
-
-    #[test]
-    fn a_lone_voter_need_not_recover_when_it_has_lost_its_quorum_state_alone() {
-        let text = r#"{
-            "about": "One voter loses its quorum-state or records.", "version": 1, "voters": 1, "duration": "6s",
-            "settings": { "recovery_point_bytes": 256 },
-            "workload": [{ "clients": 2, "kind": "append", "rate": "20/s" }],
-            "steps": [
-                { "after": "3s", "do": { "rot": 0, "lasting": "100ms" } },
-                { "after": "1s", "do": { "kill": 0, "lasting": "100ms" } }
-            ],
-            "beyond_budget": true, "waive": ["acked_writes_survive"]
-        }"#;
-        let scenario = Scenario::parse("lone.json", text, &["acked_writes_survive"]).expect("a scenario");
-        let mut lost_states = 0;
-        for seed in 1..=40 {
-            let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-            let outcome = run(&scenario.plan(seed, "lone"), options).outcome;
-            let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault(what) if what.to_string().ends_with("quorum-state is missing"));
-            lost_states += usize::from(outcome.trace.iter().any(is_loss));
-            if let Verdict::Violated(violation) = outcome.verdict {
-                // If records are lost, the log begins again, which other properties notice.
-                assert_ne!(violation.property, "recovery_keeps_durable", "seed {seed}: {violation}");
-            }
-        }
-        assert!(lost_states > 0, "no seed takes the quorum-state");
-    }
-}
+/// The place of the epoch in the header of a batch.
+const EPOCH_FIELD: Range<usize> = 12..16;

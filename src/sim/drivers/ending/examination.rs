@@ -7,6 +7,7 @@ use crate::check::event::ObservedEvent;
 use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
 use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
 use crate::ids::Offset;
+use crate::log::checkpoint::read_epochs;
 use crate::log::{Cleanup, FileName, FileRange};
 use crate::record::{Batches, Compression};
 use crate::sim::HostId;
@@ -117,11 +118,14 @@ impl Ending {
             let file = host.disk.load(FileRange { file: FileName::Snapshot(id), at: 0, length }).unwrap_or_default();
             StoredSnapshot { id, file }
         };
+        let listed = read_epochs(host.disk.content(FileName::LeaderEpochCheckpoint)).unwrap_or_default();
+        let is_unlisted = before.is_some_and(|mark| listed.epoch_at(Offset(mark.end.0 - 1)).is_none());
         Some(Cleaning {
             start,
             may_move: settings.cleanup == Cleanup::Delete,
             starts_with_zstd: first.is_some_and(|batch| batch.compression() == Some(Compression::Zstd)),
             epoch_before: before.map_or(0, |mark| mark.epoch.as_i32()),
+            has_lost_epoch_before: host.has_had_damage && is_unlisted,
             snapshots: replica.snapshots().map(stored).collect(),
             chunk_bytes: settings.chunk_bytes,
         })

@@ -42,7 +42,7 @@ impl Chooser<'_, '_> {
             Fault::KillInRecovery => self.kill_in_recovery(),
             Fault::Pause => self.pause(),
             Fault::Wipe => self.wipe(),
-            Fault::Rot => self.rot(),
+            Fault::Rot => return self.rot().unwrap_or_default(),
             Fault::Shutdown => self.shutdown(),
             Fault::Resign => self.resignation(),
             Fault::Jump => self.jump(),
@@ -158,15 +158,20 @@ impl Chooser<'_, '_> {
         Some(Effect::Wipe { host })
     }
 
-    /// Damages synced bytes of a node, unless that could lose committed records.
-    fn rot(&mut self) -> Option<Effect> {
-        let host = self.victim(Fault::Rot)?;
-        let may_rot = || self.cluster.can_rot(host) && Budget::of(self.cluster, self.operator).may_rot(host);
-        self.nemesis.records_hit += self.affordable_loss(host).filter(|_| may_rot())?;
-        match self.cluster.may_rot_while_running(host) && self.nemesis.stream.chance(1, 2) {
-            true => Some(Effect::RotWhileRunning { host }),
-            false => Some(Effect::Rot { host, restart: PlannedRestart::Drawn }),
-        }
+    /// Damages synced bytes of a node, and in half of the cases those of all others at the same time.
+    fn rot(&mut self) -> Option<Vec<Effect>> {
+        let first = self.victim(Fault::Rot)?;
+        let may_rot =
+            |host: &HostId| self.cluster.can_rot(*host) && Budget::of(self.cluster, self.operator).may_rot(*host);
+        self.nemesis.records_hit += self.affordable_loss(first).filter(|_| may_rot(&first))?;
+        let hits_all = !self.cluster.cores().has_any() && self.nemesis.stream.chance(1, 2);
+        let others = self.cluster.roster().nodes().filter(|host| hits_all && *host != first).filter(may_rot);
+        let victims = Vec::from_iter([first].into_iter().chain(others));
+        let effect = |host| match self.cluster.may_rot_while_running(host) && self.nemesis.stream.chance(1, 2) {
+            true => Effect::RotWhileRunning { host },
+            false => Effect::Rot { host, restart: PlannedRestart::Drawn },
+        };
+        Some(victims.into_iter().map(effect).collect())
     }
 
     /// The records that a node must copy again if it loses its log; `None` if random faults have made nodes copy too many. Without
