@@ -21,7 +21,7 @@
 //! | `snapshots.rs` | Kafka's tools on our snapshots, and our node behind Kafka's controller |
 //! | `voters.rs` | Kafka's tools change our voters, and our tool Kafka's |
 //! | `mixed.rs` | one quorum of our nodes and Kafka's Raft test servers |
-//! | `namespaces.rs` | a network of packets, which are lost |
+//! | `namespaces.rs` | a network of packets, which are lost; the guide for three machines |
 //! | `alerts.rs` | the shipped Prometheus rules, on the metrics of real nodes |
 //! | `browser.rs` | the page of a run, in a browser |
 //!
@@ -163,6 +163,9 @@ fn cases() -> Vec<Case> {
     let client = kcat::client();
     let test = Box::new(move || namespaces::survives_loss_and_partitions(&client));
     let apart = case("kcat_survives_loss_and_partitions_of_packets".into(), Some(client.tool), true, test);
+    cases.push(Case { refusal: namespaces::refusal, ..apart });
+    let test = Box::new(namespaces::bench_measures_three_machines_as_the_guide_shows);
+    let apart = case("bench_measures_three_machines_as_the_guide_shows".into(), None, true, test);
     cases.push(Case { refusal: namespaces::refusal, ..apart });
     cases
 }

@@ -3,6 +3,8 @@
 
 #[path = "server/addresses.rs"]
 mod addresses;
+#[path = "server/bench.rs"]
+mod bench;
 #[path = "server/commands.rs"]
 mod commands;
 #[path = "server/damage.rs"]

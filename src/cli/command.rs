@@ -75,7 +75,7 @@ enum Command {
     Keep(keep::Arguments),
     /// Joins the results of the shards of a sweep.
     Merge(merge::Arguments),
-    /// Compares the outages and latencies of sweeps.
+    /// Compares the outages and latencies of sweeps, or results of bench.
     #[command(after_help = examples::COMPARE)]
     Compare(compare::Arguments),
     /// Converts a run for Perfetto, ShiViz, Jepsen or Porcupine.
@@ -84,7 +84,7 @@ enum Command {
     /// Shows which property catches each injected bug, and after how many runs.
     #[command(after_help = examples::HUNT)]
     Hunt(hunt::Arguments),
-    /// Makes an HTML page of a run or of a recorded history.
+    /// Makes an HTML page of a run, a benchmark or a recorded history.
     #[command(after_help = examples::REPORT)]
     Report(report::Arguments),
     /// Checks whether recorded histories are linearizable.
@@ -127,7 +127,7 @@ enum Command {
     Man(manual::Man),
     /// One process of what `bench` measures beside a quorum.
     #[command(hide = true)]
-    BenchFloor(bench::FloorArguments),
+    BenchFloor(bench::floor::Arguments),
     /// Makes a sweep for each line of standard input. The JUnit tests of a Kafka application call this command.
     #[command(hide = true)]
     Sweeps,
@@ -211,10 +211,10 @@ fn run(command: Command) -> ExitCode {
         Command::Features(arguments) => features::run(&arguments),
         Command::Core(arguments) => ended(core::run(&arguments)),
         Command::Torture(arguments) => ended(torture::run(&arguments)),
-        Command::Bench(arguments) => ended(bench::run(&arguments)),
+        Command::Bench(arguments) => ended(bench::command::run(&arguments)),
         Command::Completions(arguments) => ended(manual::completions(&arguments, Arguments::command())),
         Command::Man(arguments) => ended(manual::man(&arguments, Arguments::command())),
-        Command::BenchFloor(arguments) => bench::run_floor(&arguments),
+        Command::BenchFloor(arguments) => bench::floor::run(&arguments),
     }
 }
 

@@ -18,6 +18,7 @@ pub const TOPICS: &[(&str, &str)] = &[
     ("results-reference", "sim-results/REFERENCE.md"),
     ("result-keys", "sim-results/KEYS.md"),
     ("real-quorum", "src/server/README.md"),
+    ("measuring", "src/server/MEASURING.md"),
     ("operations", "src/server/OPERATIONS.md"),
     ("real-nodes", "src/real_quorum/README.md"),
     ("histories", "tests/histories/README.md"),

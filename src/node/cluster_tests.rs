@@ -281,6 +281,8 @@ impl Stage {
             // The node with the lowest id campaigns first.
             raft.election_timeout = Duration::from_millis(100 * 3u64.pow(id));
             raft.fetch_timeout += raft.election_timeout;
+            // Each follower learns of each commit, so all nodes take the same snapshots and have the same files.
+            raft.high_watermark_delay = Duration::ZERO;
             let mut directory = Directory::new(ReplicaId(id), settings);
             directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
             directory.format((quorum != "asking").then_some(0));

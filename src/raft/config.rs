@@ -33,6 +33,9 @@ pub struct Config {
     /// How long the leader may park a fetch of this replica, 500 ms. (Kafka: `MAX_FETCH_WAIT_MS`.) It must be shorter than
     /// `fetch_timeout` and `request_timeout`. Otherwise the replica gives up a leader that has no new records.
     pub fetch_max_wait: Duration,
+    /// How long a fetch waits for records if the only news for it is a higher high watermark, 1 ms. A client that waits for each
+    /// answer sends its next record sooner, and one answer then carries both.
+    pub high_watermark_delay: Duration,
     /// The most bytes of a fetch, 1 MiB. (`controller.quorum.fetch.max.bytes`.)
     pub fetch_bytes_max: usize,
     /// The size of the part of the log that is kept in memory, 32 MiB.
@@ -78,6 +81,7 @@ impl Config {
             request_timeout: Duration::from_millis(2000),
             retry_backoff: Duration::from_millis(20),
             fetch_max_wait: Duration::from_millis(500),
+            high_watermark_delay: Duration::from_millis(1),
             fetch_bytes_max: 1 << 20,
             log_tail_bytes_max: 32 << 20,
             unflushed_bytes_max: 64 << 20,

@@ -20,7 +20,7 @@
 //! others' from their fetches. Records that a majority holds are committed, provided that one of them is of the
 //! leader's own epoch. Then the *high watermark* rises (`voters::high_watermark`), [`Effect::Apply`] passes the
 //! batches to the state machine, and the proposals are answered. The leader also answers all fetches that carry a lower
-//! high watermark at once (KIP-1166), so that the followers learn the new one.
+//! high watermark within a millisecond (KIP-1166), so that the followers learn the new one.
 //!
 //! **Divergence.** A fetch contains the epoch of the follower's last record. If the leader's log has another epoch at
 //! that place, the answer is *diverging*: it names the end of that epoch in the leader's log, or of the largest epoch
@@ -153,6 +153,7 @@
 //! - After error 75, and after error 6 from a resigned leader that still names itself, Java repeats its request without
 //!   a pause. Here it waits for `retry_backoff`.
 //! - When a leader becomes Unattached, Java leaves waiting requests unanswered. Here every ticket is answered.
+//! - Java answers a fetch at once if the only news is a higher high watermark. Here the fetch waits a millisecond for the next records.
 //! - A parked fetch that expires gets a stale answer in Java. Here the answer is computed at that time.
 //! - In Java, diverging fetches do not count for check-quorum, so long truncations depose a leader. Here they count.
 //! - An epoch at the limit of 31 bits overflows in Java. Here no replica campaigns beyond it.

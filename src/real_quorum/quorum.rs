@@ -44,7 +44,7 @@ pub(crate) struct Options {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Event {
-    /// A warning about the properties of the nodes.
+    /// A warning about the properties of the nodes, or about a slow first election.
     Warning(String),
     /// A node's process runs.
     Started { node: u16, endpoint: Endpoint, process: u32, properties: PathBuf },
@@ -75,7 +75,7 @@ pub(crate) fn watch(options: &Options, mut tell: impl FnMut(Event)) -> Result<()
     let bootstrap = configs.iter().map(|config| reachable(&config.node.advertised[0].endpoint)).collect();
     let mut ready = Some(Event::Ready { topic: configs[0].node.topic.to_string(), bootstrap });
     let patience = Instant::now() + LEADER_WITHIN;
-    let mut leader = None;
+    let (mut leader, mut doubts_from) = (None, Some(Instant::now() + LEADER_USUALLY_WITHIN));
     while !interrupt.is_set() {
         members.ended().into_iter().for_each(|ended| tell(Event::Died(ended)));
         let running = members.running();
@@ -87,6 +87,12 @@ pub(crate) fn watch(options: &Options, mut tell: impl FnMut(Event)) -> Result<()
             leader = newest;
             tell(Event::Leads { node, epoch });
             ready.take().into_iter().for_each(&mut tell);
+        }
+        if doubts_from.take_if(|at| leader.is_none() && Instant::now() > *at).is_some() {
+            for &node in &running {
+                let (log, line) = (members.plan().said_file(node), members.last_line(node));
+                tell(Event::Warning(format!("no node leads yet. The last line of {} is: {line}", log.display())));
+            }
         }
         if leader.is_none() && Instant::now() > patience {
             let silence = members.silence().map(std::io::Error::other);
@@ -141,6 +147,8 @@ fn stop(members: &mut Members, tell: &mut impl FnMut(Event)) -> Result<(), Quoru
 
 /// How often the watcher looks.
 const PAUSE: Duration = Duration::from_millis(200);
+/// After this time without a leader, the user gets the news of the nodes. They may wait for damaged records, for example.
+const LEADER_USUALLY_WITHIN: Duration = Duration::from_secs(10);
 /// How long the first election may take.
 const LEADER_WITHIN: Duration = Duration::from_secs(60);
 /// How long nodes may take to hand over and to sync.

@@ -46,7 +46,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Skips the next `length` bytes, and returns their range.
-    #[inline]
+    #[inline(always)]
     pub(in crate::record) fn span(&mut self, length: usize, what: &'static str) -> Result<Range<usize>, DecodeError> {
         self.field = self.at;
         if length > self.remaining() {
@@ -67,6 +67,7 @@ impl<'a> Reader<'a> {
         Ok(self.bytes[span].try_into().expect("invariant: a span is as long as was asked for"))
     }
 
+    #[inline(always)]
     pub(in crate::record) fn u8(&mut self, what: &'static str) -> Result<u8, DecodeError> {
         self.array::<1>(what).map(|[byte]| byte)
     }
@@ -92,7 +93,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an unsigned varint of at most `bits` bits. Like Kafka, it accepts longer forms of small numbers.
-    #[inline]
+    #[inline(always)]
     fn unsigned(&mut self, bits: u32, what: &'static str) -> Result<u64, DecodeError> {
         // Nearly every varint in a log has one or two bytes.
         let (length, value) = match self.bytes[self.at..] {
@@ -104,6 +105,7 @@ impl<'a> Reader<'a> {
         Ok(value)
     }
 
+    #[inline(never)]
     fn long_unsigned(&mut self, bits: u32, what: &'static str) -> Result<u64, DecodeError> {
         let first = self.at;
         let mut value = 0u64;
@@ -125,21 +127,25 @@ impl<'a> Reader<'a> {
     }
 
     /// An unsigned varint, 32 bits.
+    #[inline(always)]
     pub(in crate::record) fn uvarint(&mut self, what: &'static str) -> Result<u32, DecodeError> {
         self.unsigned(32, what).map(|value| value as u32)
     }
 
     /// A zigzag varint, 32 bits.
+    #[inline(always)]
     pub(in crate::record) fn varint(&mut self, what: &'static str) -> Result<i32, DecodeError> {
         self.uvarint(what).map(|raw| (raw >> 1) as i32 ^ -((raw & 1) as i32))
     }
 
     /// A zigzag varint, 64 bits.
+    #[inline(always)]
     pub(in crate::record) fn varlong(&mut self, what: &'static str) -> Result<i64, DecodeError> {
         self.unsigned(64, what).map(|raw| (raw >> 1) as i64 ^ -((raw & 1) as i64))
     }
 
     /// Reads a zigzag length and that many bytes; `None` for the length −1.
+    #[inline(always)]
     pub(in crate::record) fn nullable(&mut self, what: &'static str) -> Result<Option<Range<usize>>, DecodeError> {
         let length = self.varint(what)?;
         match usize::try_from(length) {
@@ -192,6 +198,7 @@ pub(in crate::record) fn put_varint(out: &mut Vec<u8>, value: i64) {
 }
 
 /// The size of a zigzag varint in bytes.
+#[inline]
 pub(in crate::record) fn varint_bytes(value: i64) -> usize {
     let zigzag = ((value << 1) ^ (value >> 63)) as u64;
     // Seven bits in a byte, and one byte for 0.

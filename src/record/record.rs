@@ -247,7 +247,8 @@ impl<'a> Spans<'a> {
         self.reader.remaining()
     }
 
-    /// The next record; `None` at the end.
+    /// The next record; `None` at the end. A leader calls this for every record, and calls would cost as much as the work.
+    #[inline(always)]
     pub(in crate::record) fn next_span(&mut self) -> Result<Option<Span>, DecodeError> {
         let reader = &mut self.reader;
         if reader.remaining() == 0 {

@@ -22,6 +22,7 @@ use crate::time::Timestamp;
 #[derive(Clone, Debug)]
 pub struct BatchWriter {
     buffer: Vec<u8>,
+    bytes_max: usize,
     at: usize,
     count: u32,
     base_timestamp: Timestamp,
@@ -40,10 +41,11 @@ pub struct Shape<'a> {
 }
 
 impl BatchWriter {
-    /// An empty batch in `buffer`, whose length is the limit. The content of the buffer does not matter.
+    /// An empty batch in `buffer`, whose capacity is the limit. The content of the buffer does not matter.
     pub fn new(buffer: Vec<u8>) -> BatchWriter {
-        assert!(buffer.len() >= HEADER_BYTES, "a buffer has room for a header at least");
+        assert!(buffer.capacity() >= HEADER_BYTES, "a buffer has room for a header at least");
         BatchWriter {
+            bytes_max: buffer.capacity(),
             buffer,
             at: HEADER_BYTES,
             count: 0,
@@ -66,8 +68,11 @@ impl BatchWriter {
         let delta = shape.timestamp.0 - base.0;
         let body = body_bytes(shape, delta, self.count);
         let end = self.at + varint_bytes(body as i64) + body;
-        if end > self.buffer.len() {
+        if end > self.bytes_max {
             return false;
+        }
+        if end > self.buffer.len() {
+            self.buffer.resize((end + GROWTH_BYTES).min(self.bytes_max), 0);
         }
         let record = &mut self.buffer[self.at..end];
         let mut at = write_varint(record, 0, body as i64);
@@ -129,6 +134,7 @@ impl BatchWriter {
 }
 
 /// The size of a record without its length field.
+#[inline]
 fn body_bytes(shape: &Shape<'_>, timestamp_delta: i64, offset_delta: u32) -> usize {
     let key = shape.key.map_or(varint_bytes(-1), |key| varint_bytes(key.len() as i64) + key.len());
     let value = varint_bytes(shape.value_bytes as i64) + shape.value_bytes;
@@ -139,6 +145,9 @@ fn body_bytes(shape: &Shape<'_>, timestamp_delta: i64, offset_delta: u32) -> usi
         + value
         + HEADERS_BYTES
 }
+
+/// A buffer is cleared in such steps, so a small batch in a large buffer is cheap.
+const GROWTH_BYTES: usize = 4 << 10;
 
 /// The size of a record's attributes, which are always 0.
 const ATTRIBUTES_BYTES: usize = 1;

@@ -27,6 +27,7 @@
 
 mod appearance;
 pub(crate) mod availability;
+pub(crate) mod bench;
 pub(crate) mod columns;
 pub(crate) mod comparison;
 pub(crate) mod content;

@@ -276,6 +276,7 @@ fn failure(endpoint: &Endpoint, why: &str, retry: RetryReason) -> Undescribed {
 fn silence(error: &io::Error) -> String {
     match error.kind() {
         io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut => "it does not answer".to_owned(),
+        io::ErrorKind::UnexpectedEof => "it has closed the connection; its log may say why".to_owned(),
         _ => error.to_string(),
     }
 }

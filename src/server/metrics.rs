@@ -24,6 +24,7 @@ use crate::node::repair::wait::Wait;
 use crate::node::vote_right::why_no_vote;
 use crate::raft::view::{Progress, RoleKind, VoteRight};
 use crate::server::clock::Clock;
+use crate::server::commit_phases::PhaseTotals;
 use crate::server::net::addresses::resolve;
 use crate::server::net::limit_counters::LimitCounters;
 use crate::server::snapshot_monitor::SnapshotMonitor;
@@ -92,9 +93,9 @@ impl Watchers {
     }
 
     /// Answers the requests that have arrived.
-    pub(in crate::server) fn answer(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor) {
+    pub(in crate::server) fn answer(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor, phases: PhaseTotals) {
         self.answer_with(|about| match about {
-            About::Metrics => ("200 OK", watched.metrics(snapshots)),
+            About::Metrics => ("200 OK", watched.metrics(snapshots, phases)),
             About::Health => watched.health(snapshots),
         });
     }
@@ -220,7 +221,7 @@ impl Watched<'_> {
         }
     }
 
-    fn metrics(&self, snapshots: &SnapshotMonitor) -> String {
+    fn metrics(&self, snapshots: &SnapshotMonitor, phases: PhaseTotals) -> String {
         let mut page = Page::default();
         self.replica(&mut page);
         self.followers(&mut page);
@@ -230,6 +231,7 @@ impl Watched<'_> {
         page.family("kraftbed_connections", "gauge", "Connections that stand or are being made");
         page.sample("kraftbed_connections", &[], self.connections);
         self.histograms(&mut page);
+        page.commit_phases(phases);
         let metrics = self.node.metrics();
         page.family("kraftbed_requests_total", "counter", "Answered requests by API and Kafka's error code");
         for (api, error, count) in metrics.requests() {
@@ -343,6 +345,20 @@ struct Page {
 }
 
 impl Page {
+    fn commit_phases(&mut self, PhaseTotals { records, waiting, sync, replication }: PhaseTotals) {
+        self.family(
+            "kraftbed_committed_records_total",
+            "counter",
+            "Records that this node has committed as the leader",
+        );
+        self.sample("kraftbed_committed_records_total", &[], records);
+        let help = "The time of these records from their append to their commit, by phase";
+        self.family("kraftbed_commit_phase_seconds_total", "counter", help);
+        for (phase, time) in [("waiting", waiting), ("sync", sync), ("replication", replication)] {
+            self.sample("kraftbed_commit_phase_seconds_total", &[("phase", &phase)], time.as_secs_f64());
+        }
+    }
+
     fn family(&mut self, name: &str, kind: &str, help: &str) {
         let _ = writeln!(self.text, "# HELP {name} {help}\n# TYPE {name} {kind}");
     }

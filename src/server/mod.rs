@@ -21,6 +21,7 @@
 //! | `data/` | the data directory: the system calls of a start, reads and file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
 //! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor`, `bootstrap_monitor` | the log, the metrics, the reason why a node does not vote, the news of snapshots and voters, and the lack of a leader |
+//! | `commit_phases` | where the time until a commit goes, for the metrics |
 //! | [`admin`], [`client_config`] | questions to a running quorum, and changes of its voters; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //!
@@ -31,6 +32,7 @@ mod bootstrap_monitor;
 pub(crate) mod client;
 pub(crate) mod client_config;
 pub(crate) mod clock;
+mod commit_phases;
 pub(crate) mod config_file;
 pub(crate) mod console;
 pub(crate) mod data;

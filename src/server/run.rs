@@ -4,6 +4,8 @@
 //! step the node with the completed disk operations. Frames leave before the disk is touched, so a commit takes one round trip
 //! *beside* one flush instead of after it; the node itself holds back messages that must wait for the disk.
 
+mod notes;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io;
@@ -18,14 +20,16 @@ use crate::node::start::{AtHole, StartSettings};
 use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
-use crate::raft::{Conflict, Voter, VoterNote, VoterSet};
+use crate::raft::{Voter, VoterSet};
 use crate::server::bootstrap_monitor::BootstrapMonitor;
+use crate::server::commit_phases::CommitPhases;
 use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
+use crate::server::data::cache::PageCache;
 use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
-use crate::server::data::marks::{Mark, Marks};
+use crate::server::data::marks::Marks;
 use crate::server::data::reader::Reader;
 use crate::server::data::start::{StartError, prepare};
 use crate::server::entropy;
@@ -64,10 +68,12 @@ pub struct Server {
     process: Process,
     disk: Disk,
     reader: Reader,
+    cache: PageCache,
     self_load: Option<SelfLoad>,
     bootstrap: BootstrapMonitor,
     snapshots: SnapshotMonitor,
     voters: VoterMonitor,
+    phases: CommitPhases,
     /// The reason why the node has stopped by itself.
     failure: Option<String>,
     marks: Marks,
@@ -178,16 +184,19 @@ impl Server {
             (Marks::of(directory.root()), VoterMonitor::new(settings.source), Vec::new());
         let node = process.start_node(settings, &mut directory, on_listening, &mut outputs)?;
         let reader = Reader::start(directory.root().to_owned(), process.network.waker())?;
+        let cache = PageCache::start(directory.root().to_owned())?;
         let disk = Disk::start(directory, process.network.waker())?;
         let mut server = Server {
             node,
             process,
             disk,
             reader,
+            cache,
             self_load,
             bootstrap,
             snapshots: SnapshotMonitor::default(),
             voters,
+            phases: CommitPhases::default(),
             failure: None,
             marks,
             outputs,
@@ -357,7 +366,7 @@ impl Server {
             let connections = self.process.network.connections();
             let (node, syncs, standing) = (&self.node, self.disk.syncs(), &self.process.standing);
             let watched = Watched { node, hits: self.process.network.hits(), connections, syncs, standing };
-            watchers.answer(&watched, &self.snapshots);
+            watchers.answer(&watched, &self.snapshots, self.phases.totals);
         }
     }
 
@@ -395,6 +404,9 @@ impl Server {
             // The answer with these records must not wait for a sync.
             self.process.network.flush();
         }
+        if self.disk.has_work() {
+            self.phases.on_sync_begun(self.process.clock.monotonic());
+        }
         if self.has_followers() {
             self.disk.hand_over();
         } else {
@@ -425,7 +437,9 @@ impl Server {
             return;
         }
         self.node.set_response_room(self.process.network.response_room());
-        self.node.handle(self.process.clock.now(), input, &mut self.outputs);
+        let now = self.process.clock.now();
+        self.node.handle(now, input, &mut self.outputs);
+        self.phases.on_step(&self.node.replica().view(), now.monotonic);
         if let Some(id) = self.node.take_duplicate_id() {
             let what = format_args!(
                 "two processes run as node {id}. Stop one of them, or give it the right node.id: they count as one voter, so \
@@ -459,9 +473,18 @@ impl Server {
             }
             Output::Hold { connection } => self.process.network.hold(connection),
             Output::Resume { connection } => self.process.network.resume(connection),
-            Output::File(operation) => self.disk.push(operation),
+            Output::File(operation) => {
+                self.cache.on_operation(&operation.op, self.node.replica(), self.process.clock.monotonic());
+                self.disk.push(operation);
+            }
             Output::RaiseRecoveryPoint(operations) => self.disk.raise_recovery_point(operations),
-            Output::Load { load, range } => self.reader.push(load, range),
+            Output::Load { load, range } => {
+                // The search for damage should read the disk, and not the cache.
+                if !self.node.replica().is_verifying(load) {
+                    self.cache.on_read(self.process.clock.monotonic());
+                }
+                self.reader.push(load, range);
+            }
             // Only the checkers of the simulator need it.
             Output::Applied { .. } => {}
             Output::Printed(line) => self.process.console.print(&line),
@@ -485,57 +508,6 @@ impl Server {
             Output::VoterNote(note) => self.on_voter_note(&note),
             Output::Adopted { .. } => {}
             Output::Stopped => self.life = ServerPhase::Stopped,
-        }
-    }
-}
-
-/// The voters, and the node's right to vote.
-impl Server {
-    fn on_voter_note(&mut self, note: &VoterNote) {
-        let replica = self.node.replica();
-        if let Err(why) = self.voters.log(note, replica, &self.process.console) {
-            (self.failure, self.life) = (Some(why), ServerPhase::Stopped);
-        }
-        if replica.kraft_version() > 0 {
-            self.process.network.look_up_all_names();
-            endpoints(replica.voters())
-                .for_each(|endpoint| self.process.network.trust(endpoint, self.process.clock.monotonic()));
-        }
-    }
-
-    fn on_conflict(&mut self, conflict: Conflict) {
-        let mut what = conflict.to_string();
-        if matches!(conflict, Conflict::OtherLog { is_only_leader: true, .. } | Conflict::LeaderLacksCommitted { .. }) {
-            what += &self.process.standing.way_to_give_log_up();
-            if let Err(error) = self.marks.set(Mark::Conflict) {
-                self.process.console.log(
-                    Level::Warn,
-                    "RaftManager",
-                    format_args!("Cannot record the conflict: {error}"),
-                );
-            }
-        }
-        match conflict {
-            Conflict::OtherLog { .. } => {
-                self.process.network.hits().add("other log", self.process.clock.monotonic(), what)
-            }
-            // The replica closes its log, and then stops.
-            Conflict::SecondQuorum { .. } | Conflict::LeaderLacksCommitted { .. } => self.failure = Some(what),
-        }
-    }
-
-    fn on_note(&mut self, note: Note) {
-        self.marks.on_note(&note, &self.node);
-        match self.process.standing.log(note, &self.node, &self.process.console) {
-            // The same message may come again every 20 ms, for ever.
-            Some(Note::Contradiction { what }) => {
-                let what = format_args!(
-                    "dropped a message that contradicts what is known: {what}. If this lasts, two processes run with one node.id"
-                );
-                self.process.network.hits().add("contradictions", self.process.clock.monotonic(), what);
-            }
-            Some(note) => self.process.console.note(&note),
-            None => {}
         }
     }
 }

@@ -11,6 +11,7 @@
 use std::io::Write as _;
 use std::net::TcpStream;
 use std::process::Command;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use kraftbed::ids::Endpoint;
@@ -78,6 +79,41 @@ pub fn survives_loss_and_partitions(client: &Client) -> Result<(), Failed> {
     Ok(())
 }
 
+/// Follows the guide for three machines, with the namespaces' addresses in place of its own.
+pub fn bench_measures_three_machines_as_the_guide_shows() -> Result<(), Failed> {
+    let net = Net::build()?;
+    let guide = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/src/server/MEASURING.md"))?;
+    let (_, steps) = guide.split_once("## A quorum on three machines").ok_or("the guide lacks its section")?;
+    let steps = steps.replace("10.0.0.", &format!("{}.", net.subnet));
+    let after = |start: &str, end: &str| {
+        steps.split(start).nth(1).and_then(|rest| rest.split(end).next()).ok_or(start.to_owned())
+    };
+    let mut quorum = Quorum::prepare("three-machines", COUNT, Start::default());
+    let desk = quorum.properties(1).with_file_name("client");
+    for id in nodes() {
+        let own = |text: &str| text.replace(&format!("//{}:", net.address(1)), &format!("//{}:", net.address(id)));
+        let properties = own(after("```properties\n", "```")?).replace("node.id=1", &format!("node.id={id}"));
+        std::fs::write(quorum.properties(id), properties)?;
+        let machine = desk.with_file_name(format!("machine-{id}"));
+        std::fs::create_dir_all(&machine)?;
+        let shell = format!("cd '{}' && exec ip netns exec {} \"$0\" \"$@\"", machine.display(), net.space(id));
+        let arguments = after("$ kraftbed serve node.properties ", "\n")?.replace(&net.address(1), &net.address(id));
+        quorum.launch_as(id, &Start { shell, arguments: arguments.split(' ').map(str::to_owned).collect() });
+    }
+    quorum.await_leader(0);
+    std::fs::create_dir_all(&desk)?;
+    let mut bench = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let said = done(bench.arg("bench").args(after("$ kraftbed bench ", "\n")?.split(' ')).current_dir(&desk))?;
+    let page = said.lines().find_map(|line| line.strip_prefix("page: ")).ok_or(said.clone())?;
+    let page = std::fs::read_to_string(desk.join(page))?;
+    let parts =
+        ["100 B, 1000/s", "100 B, 100000/s", "Latency until a consumer has the record", "Where a commit's time goes"];
+    parts
+        .iter()
+        .find(|part| !page.contains(*part))
+        .map_or(Ok(()), |part| Err(format!("the page lacks {part}:\n{said}").into()))
+}
+
 /// What loses packets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Loser {
@@ -136,12 +172,16 @@ struct Net {
     name: String,
     subnet: String,
     loser: Loser,
+    /// All tests of a process use the same names.
+    _turn: MutexGuard<'static, ()>,
 }
 
 impl Net {
     fn build() -> Result<Net, Failed> {
+        static TURN: Mutex<()> = Mutex::new(());
         let process = std::process::id();
         let mut net = Net {
+            _turn: TURN.lock().unwrap_or_else(PoisonError::into_inner),
             name: format!("kb{}", process % 100_000),
             subnet: format!("198.18.{}", process % 250),
             loser: Loser::Nft,

@@ -452,13 +452,22 @@ fn nodes_end_with_the_command_that_started_them() {
 
 #[test]
 fn torture_hurts_a_quorum_and_finds_it_whole() {
-    let directory = folder::of_this_run().join("torture");
+    passes_torture("torture", 31_000, &["kill_leader", "wipe", "damage", "cut_connections", "strangers"]);
+}
+
+#[test]
+fn a_quorum_heals_when_torture_damages_all_nodes() {
+    passes_torture("torture-all-damaged", 31_010, &["damage_all"]);
+}
+
+fn passes_torture(name: &str, first_port: u16, faults: &[&str]) {
+    let directory = folder::of_this_run().join(name);
     let mut told = String::new();
-    for base in (31_000..32_000).step_by(97) {
+    for base in (first_port..32_000).step_by(97) {
         let _ = std::fs::remove_dir_all(&directory);
         let (base, place) = (base.to_string(), directory.to_str().expect("text"));
         let mut arguments = vec!["torture", "--rounds", "4", "--base-port", &base, "--dir", place, "--output", "json"];
-        for fault in ["kill_leader", "wipe", "damage", "cut_connections", "strangers"] {
+        for fault in faults {
             arguments.extend(["--fault", fault]);
         }
         for tuned in

@@ -249,6 +249,20 @@ fn three_damaged_voters_heal_without_an_operator() {
     }
 }
 
+/// The others commit new records at the offsets that they have given up. These are no copies of the damaged batch.
+#[test]
+fn a_damaged_node_keeps_its_bytes_when_its_peers_give_the_records_up() {
+    let (mut quorum, _) = three_stopped_voters("given-up-by-peers");
+    (1..=3).for_each(|id| flip(&files(&quorum, id, "log")[0], 5000));
+    let damaged = fs::read(&files(&quorum, 3, "log")[0]).expect("a segment");
+    (1..=2).for_each(|id| drop(done(&quorum, id, ACCEPT_LOSS)));
+    (1..=2).for_each(|id| quorum.launch(id));
+    fill(&quorum, 2, 0..100);
+    quorum.launch(3);
+    await_line(&quorum, 3, "has other records, although these were committed");
+    assert!(fs::read(&files(&quorum, 3, "log")[0]).expect("a segment") == damaged);
+}
+
 #[test]
 fn a_node_that_cannot_heal_says_what_it_waits_for() {
     let (mut quorum, _) = three_stopped_voters("no-copy");

@@ -69,6 +69,6 @@ fn the_tables_of_bench_fit_100_columns() {
             .map(str::trim)
             .filter(|it| !it.is_empty()),
     );
-    assert!(head.starts_with(&["nodes", "bytes", "in flight", "clients", "records/s"]), "{told}");
+    assert!(head.starts_with(&["nodes", "bytes", "load", "records/s"]), "{told}");
     assert!(told.lines().all(|line| line.len() <= 100 || line.starts_with("kraftbed: [")), "{told}");
 }

@@ -9,6 +9,7 @@
 //! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
 //! | `7589956e` | the command of `71d7556f`; its trace has version 6 |
 //! | `6bbeb495` | `run dense_clients --seed 2 --plant search_ends_at_batch`; its trace has version 7 |
+//! | `cd8daecb/bench.json` | `bench --nodes 1 --record-bytes 100 --in-flight 1,64 --time 200ms`; it has one round |
 //! | `f4dfce89/baseline`, `f4dfce89/run` | `sweep light --seeds 6 --plant acks_when_flushed`, and its first run |
 //! | `f4dfce89/availability` | `sweep leader_killed --seeds 10` |
 //! | `f4dfce89/kept` | `keep standard --seed 2 --plant restarts_as_leader --runs-max 200` |
@@ -159,6 +160,16 @@ fn written(result: &str, command: &str) -> String {
     let folder = folder(&format!("{result} {command}"));
     call(&folder, command, &[result], "written", 0);
     fs::read_to_string(folder.join("written")).expect("the command has written it")
+}
+
+#[test]
+fn a_result_of_bench_gives_its_page_and_is_compared() {
+    let (folder, result) = (folder("bench"), "cd8daecb/bench.json");
+    call(&folder, "report", &[result], "report.html", 0);
+    let page = fs::read_to_string(folder.join("report.html")).expect("a page");
+    assert!(page.contains("floor p99") && page.contains("<td>64 in flight</td>"), "{page}");
+    let said = call(&folder, "compare --max-regression 10%", &[result, result], "compare.html", 3);
+    assert!(said.contains("the rate has too few rounds to tell: +0 %"), "{said}");
 }
 
 fn folder(name: &str) -> PathBuf {

@@ -49,6 +49,8 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("rand", "src/prng.rs"),
     // Results hold measured figures. They are written and read; nothing in the zone decides by them.
     ("f64", "src/report/schema/"),
+    // The figures of `bench` are measured in real time, so no replay depends on them.
+    ("f64", "src/report/bench/"),
 ];
 
 /// Parts of the standard library that do not occur in the zone, each with its exceptions.

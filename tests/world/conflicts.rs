@@ -1,12 +1,10 @@
 //! The few operations that a reader is shown of each planted bug that clients alone can tell.
 
-use kraftbed::campaign::Library;
-use kraftbed::internal::trace::Trace;
+use kraftbed::campaign::{Library, Named};
 use kraftbed::time::Instant;
 use serde_json::Value;
 
 use crate::cases;
-use crate::plants::caught;
 use crate::program::{Desk, ROOT};
 use crate::{golden, seeds};
 
@@ -37,9 +35,7 @@ fn a_conflict_is_a_few_operations_and_the_same_everywhere() {
     planted.retain(|named| HISTORY_JUDGES.contains(&named.scenario.expect().violates.as_deref().unwrap_or_default()));
     assert!(planted.len() >= 12, "{} plants are caught by what clients were told alone", planted.len());
     let (desk, planted) = (Desk::new("conflicts"), cases::sample(3, planted));
-    for (name, seed) in
-        seeds::all(planted.iter().map(|named| Ok((&named.name, caught(named, Trace::Digest)?.outcome.seed))))
-    {
+    for (name, seed) in seeds::all(planted.iter().map(|named| Ok((&named.name, seed_with_conflict(&desk, named)?)))) {
         let answer = desk.call(&["run", name, "--seed", &seed.to_string(), "--junit", "junit.xml"]);
         assert_eq!(answer.code, 0, "{name}: {}", answer.stdout);
         let folder = format!("sim-results/{name}/{seed}");
@@ -52,6 +48,18 @@ fn a_conflict_is_a_few_operations_and_the_same_everywhere() {
         assert_eq!((&verdict["verdict"], &verdict["message"]), (&"violated".into(), &facts["message"]), "{name}");
         assert!((1..=OPERATIONS_MAX).contains(&facts["core"].as_array().expect("a list").len()), "{name}: {facts}");
     }
+}
+
+/// A failure may also contradict only the order of the commits. The history alone then has no conflict.
+fn seed_with_conflict(desk: &Desk, named: &Named) -> Result<u64, String> {
+    seeds::find(
+        &format!("conflict of {}", named.name),
+        named.scenario.expect().within_seeds.expect("a budget"),
+        |seed| {
+            let said = desk.call(&["run", &named.name, "--seed", &seed.to_string()]).stdout;
+            if said.contains("the operations that conflict:") { Ok(seed) } else { Err(said) }
+        },
+    )
 }
 
 fn is_what_check_says(desk: &Desk, folder: &str, facts: &Value) {

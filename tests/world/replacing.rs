@@ -74,6 +74,7 @@ const ROWS: &[Row] = &[
     row(("new", "folder"), "core new out", &["out/toy.py", "out"], Refusal),
     row(("update", "folder"), "core update out", &["out/conversation.py"], Refusal),
     row(("ticket", "folder"), "core ticket all out", &["out/pom.xml", "out"], Refusal),
+    row(("bench", "--dir"), "bench --dir out", &["out"], Refusal),
     row(("torture", "--dir"), "torture --dir out", &["out/torture.json", "out/node-1/data", "out"], Refusal),
     row(("start", "--dir"), "quorum start --dir out", &["out/node-1.properties", "out/quorum.properties"], Refusal),
     row(("producer-perf-test", "--history"), PERF_TEST, &["out"], Refusal),

@@ -17,6 +17,8 @@ pub(crate) enum Purpose {
     /// The page of a run or of a history.
     RunPage,
     Comparison,
+    BenchResult,
+    BenchPage,
     /// In any format of `export`.
     Export,
     SmallerScenario,
@@ -43,6 +45,8 @@ impl Purpose {
             Purpose::SweepPage => "page of a sweep",
             Purpose::RunPage => "page of `report`",
             Purpose::Comparison => "page of `compare`",
+            Purpose::BenchResult => "result of `bench`",
+            Purpose::BenchPage => "page of `bench`",
             Purpose::Export => "file of `export`",
             Purpose::SmallerScenario => "scenario of `shrink`",
             Purpose::TestRun => "run of `junit`",
@@ -69,6 +73,8 @@ impl Purpose {
                 &[r"^<!DOCTYPE html>\n(<.*\n)*<meta .*default-src 'none'.*\n(<.*\n)*<title>[^<]* – kraftbed</title>"]
             }
             Purpose::Comparison => &[r"^<!doctype html>\n(<.*\n)*<title>kraftbed: a comparison</title>\n<style>"],
+            Purpose::BenchResult => &[r#"^\x{feff}?\{\s*"(disk|floor)": ?\["#],
+            Purpose::BenchPage => &[r"^<!doctype html>\n(<.*\n)*<title>kraftbed: a benchmark</title>\n<style>"],
             Purpose::Export => &[
                 r#"^\{"displayTimeUnit":"ms","traceEvents":\[\n(\{"ph":"M",.*"name":"(n\d+|c\d+|world)"|\n\]\})"#,
                 r"^\(\?<event>\.\*\)\\n\(\?<host>.*\n\n(.*\n(n\d+|c\d+|world) \{|$)",

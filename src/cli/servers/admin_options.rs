@@ -67,7 +67,7 @@ pub(super) fn ended(done: Result<(), String>) -> ExitCode {
     done.map_err(complain).map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
 }
 
-fn endpoint(text: &str) -> Result<Endpoint, String> {
+pub(super) fn endpoint(text: &str) -> Result<Endpoint, String> {
     Endpoint::parse_url(text.trim())
         .ok_or_else(|| "expected HOST:PORT or LISTENER://HOST:PORT, with a port up to 65535".into())
 }

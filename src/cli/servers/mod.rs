@@ -3,8 +3,6 @@
 mod admin_options;
 pub(crate) mod allow_vote;
 pub(crate) mod bench;
-mod bench_folder;
-mod bench_tables;
 mod controllers;
 pub(crate) mod dump_log;
 mod dump_snapshot;

@@ -279,6 +279,8 @@ fn plan(arguments: &Arguments) -> Result<Plan, Box<dyn std::error::Error>> {
         },
         seed: arguments.random_seed as u64,
         interval_ms: arguments.reporting_interval as u64,
+        window: None,
+        has_consumer: false,
         after: FollowUp {
             verify: arguments.ours.verify,
             consume: arguments.ours.consume,
@@ -392,10 +394,10 @@ fn output(summary: &Summary) -> PerfOutput {
     PerfOutput {
         bytes: summary.bytes,
         consume: summary.consumed.as_ref().map(consumption),
-        corrected: summary.corrected.as_ref().map(latencies),
+        corrected: summary.corrected.as_ref().map(|corrected| latencies(&corrected.latencies.percentiles())),
         disconnects: summary.counters.disconnects,
         failed: summary.failed,
-        latency: latencies(&summary.latencies),
+        latency: latencies(&summary.latencies.latencies.percentiles()),
         mb_per_second: summary.bytes as f64 / seconds / MEGABYTE,
         records: summary.acked,
         records_per_request: summary.acked as f64 / summary.counters.requests.max(1) as f64,
@@ -442,7 +444,8 @@ fn latencies(of: &Percentiles) -> LatencySummary {
 
 fn csv_of(summary: &Summary) -> [String; 2] {
     let seconds = summary.took.as_secs_f64();
-    let (latency, corrected) = (&summary.latencies, &summary.corrected);
+    let latency = &summary.latencies.latencies.percentiles();
+    let corrected = &summary.corrected.as_ref().map(|corrected| corrected.latencies.percentiles());
     let corrected =
         |figure: fn(&Percentiles) -> u64| corrected.as_ref().map_or(String::new(), |of| figure(of).to_string());
     let columns: [(&str, String); 17] = [

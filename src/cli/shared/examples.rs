@@ -46,6 +46,7 @@ Examples:
   kraftbed sweep standard --seeds 100 --out after       with another setting, core, release or patch
   kraftbed compare before after                         a table, and a page with the distributions
   kraftbed compare before after --max-regression 10%    for CI
+  kraftbed compare kafka.json quorum.json               two results of bench
 
 Scenarios are paired by name, unless each sweep has only one. A difference counts if it exceeds chance anywhere in the
 distribution, also in its tail. Equal code shows a difference in at most 5 of 100 comparisons.
@@ -173,5 +174,10 @@ Examples:
 Exit codes: 0 passed; 1 safety violated; 5 no progress; 7 too slow, or too much memory.";
 
 pub const BENCH: &str = "\
-Example:
-  kraftbed bench                           the speed of a quorum on this machine, beside the machine's limits";
+Examples:
+  kraftbed bench                                   the speed of a quorum here, beside the machine's limits
+  kraftbed bench --rate 10000,100000,1000000       the latency at these records a second
+  kraftbed bench --rate auto --threshold 'p99<5ms' the highest rate with that latency
+  kraftbed bench --rate 10000 --bootstrap-server kafka:9092 --topic test
+
+Exit codes: 0 passed; 1 not linearizable; 3 too noisy to compare; 7 a threshold is missed, or a figure is worse.";

@@ -36,7 +36,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
     ("shrink", "seed core out", SIMULATION),
     ("keep", "out seed core time-limit", SIMULATION),
     ("check", "model input-format time-limit output-format", HISTORY),
-    ("bench", "nodes record-bytes time", QUORUM),
+    ("bench", "nodes record-bytes rate time bootstrap-server", QUORUM),
     ("torture", "rounds seed fault nodes dynamic", QUORUM),
 ];
 
@@ -64,7 +64,7 @@ const HISTORY: Groups = &[
 ];
 
 const QUORUM: Groups = &[
-    ("The quorum", "nodes base-port dynamic clean override dir"),
-    ("Load and faults", "record-bytes in-flight batch-bytes time rounds seed first fault"),
+    ("The quorum", "nodes base-port dynamic clean override dir bootstrap-server topic metrics"),
+    ("Load and faults", "record-bytes in-flight rate batch-bytes time rounds seed first fault"),
     ("Results", "baseline tolerance threshold check next-ack-median next-ack-max output-format"),
 ];

@@ -1,4 +1,4 @@
-//! `kraftbed compare A B…`: the availability of sweeps in one table, and on one page.
+//! `kraftbed compare A B…`: the availability of sweeps, or results of `bench`, in one table, and on one page.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -6,29 +6,33 @@ use std::path::{Path, PathBuf};
 use crate::campaign::store::outputs;
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::stored::Stored;
+use crate::cli::servers::bench::results;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
+use crate::report::bench::{self, verdict};
 use crate::report::comparison::compared::Compared;
 use crate::report::comparison::side::{SIDES_MAX, Side};
 use crate::report::comparison::text::{self, Rows};
 use crate::report::comparison::{json, page};
+use crate::report::schema;
+use crate::report::schema::bench::BenchComparison;
 
 /// Arguments of `compare`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
-    /// The results of a sweep, or their sweep.json.
+    /// The results of a sweep, or their sweep.json; or a result of `bench`.
     #[arg(value_name = "A")]
     first: PathBuf,
-    /// The results of up to seven other sweeps. Each is compared with A.
+    /// Up to seven other results of the same kind. Each is compared with A.
     #[arg(required = true, value_name = "B")]
     later: Vec<PathBuf>,
     /// Exit with 7 if a figure is worse than in A by more than this, such as 10%, and chance does not explain that.
     /// Exit with 3 if some figure cannot be compared.
     #[arg(long, value_name = "PERCENT", value_parser = percent)]
     max_regression: Option<u64>,
-    /// Where the page with the cumulative distributions goes.
+    /// Where the page goes.
     #[arg(long, short = 'o', value_name = "FILE", default_value = "sim-results/compare.html")]
     out: PathBuf,
     /// With many scenarios, also print the figures without a difference.
@@ -48,6 +52,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if named.len() > SIDES_MAX {
         return Err(format!("expected at most {SIDES_MAX} sweeps, found {}", named.len()).into());
     }
+    if named.iter().any(|path| results::is_result(path)) {
+        return of_benchmarks(arguments, &named);
+    }
     let inputs: Vec<PathBuf> = named.iter().map(|path| find(path)).collect::<Result<_, _>>()?;
     let sides: Vec<Side> = named.iter().zip(&inputs).map(|(path, file)| read(path, file)).collect::<Result<_, _>>()?;
     let compared = Compared::new(&sides, arguments.max_regression)?;
@@ -57,6 +64,24 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let said = match arguments.output.as_str() {
         "json" => say_lines(json::render(&compared, page, exit)),
         _ => print(arguments, &compared, page),
+    };
+    Ok(show::unless_unwritten(exit, said.err()))
+}
+
+fn of_benchmarks(arguments: &Arguments, files: &[&PathBuf]) -> Result<Exit, Box<dyn Error>> {
+    let sides = files.iter().map(|file| results::read_named(file)).collect::<Result<_, _>>()?;
+    let tolerance = arguments.max_regression.map(|percent| percent as f64 / 100.0);
+    let compared = results::Compared::new(sides, tolerance.unwrap_or(verdict::TOLERANCE))?;
+    let html = bench::page::of_comparison(&compared.sides, &compared.findings());
+    let unwritten = outputs::write(&arguments.out, Purpose::Comparison, html.as_bytes()).err();
+    let page = unwritten.is_none().then(|| arguments.out.display().to_string());
+    let exit = show::unless_unwritten(tolerance.map_or(Exit::Passed, |_| verdict::exit(&compared.all())), unwritten);
+    let said = if arguments.output == "json" {
+        let (differences, verdict) = (compared.written(), exit.word().to_owned());
+        say_lines(schema::pretty(&BenchComparison { differences, page, verdict, version: 1 }))
+    } else {
+        let last_lines = [page.map(|page| format!("page: {page}")), tolerance.map(|_| exit.word().to_uppercase())];
+        compared.lines().into_iter().chain(last_lines.into_iter().flatten()).try_for_each(say)
     };
     Ok(show::unless_unwritten(exit, said.err()))
 }

@@ -1,4 +1,4 @@
-//! `kraftbed report RESULT|HISTORY`: a run that was kept, or a recorded history, as one page; or all about one subject of a run.
+//! `kraftbed report RESULT|HISTORY`: a run that was kept, a result of `bench`, or a recorded history, as one page; or all about one subject of a run.
 #![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::error::Error;
@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::{evidence, files, index, outputs, results};
 use crate::cli::histories::deciding::Flags;
+use crate::cli::servers::bench::results as benchmarks;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
@@ -16,15 +17,15 @@ use crate::history_files::folders;
 use crate::history_files::page::{self, Heading};
 use crate::outcome::Exit;
 use crate::progress::Task;
-use crate::report::result;
 use crate::report::story::mentions::{self, Mentions};
+use crate::report::{bench, result};
 use crate::text::plain;
 use crate::trace::codec;
 
 /// Arguments of `report`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// A folder that `run` or `sweep` left, such as sim-results/standard/11; or a history or a Jepsen test, as `check` reads them.
+    /// A folder that `run` or `sweep` left, such as sim-results/standard/11; a result of `bench`; or a history or a Jepsen test, as `check` reads them.
     #[arg(value_name = "RESULT|HISTORY")]
     result: PathBuf,
     /// Where the page goes. [default: RESULT/report.html, or HISTORY.html]
@@ -46,11 +47,21 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Err("standard input has no name that the page could have: -o says where it goes".into());
     }
     if result.as_os_str() != "-" && !result.exists() {
-        let expected = "expected a folder that `run` left, or a history";
+        let expected = "expected a folder that `run` left, or a history, or a result of `bench`";
         return Err(format!("{}: found nothing, {expected}", result.display()).into());
     }
     if let Some(name) = &arguments.subject {
         of_subject(result, name)?.into_iter().try_for_each(say)?;
+        return Ok(Exit::Passed);
+    }
+    if benchmarks::is_result(result) {
+        let output = arguments.output.clone().unwrap_or_else(|| benchmarks::page_of(result));
+        outputs::write(
+            &output,
+            Purpose::BenchPage,
+            bench::page::of_result(&benchmarks::read_named(result)?, &[]).as_bytes(),
+        )?;
+        say(output.display())?;
         return Ok(Exit::Passed);
     }
     let interrupted = Interrupted::catch()?;

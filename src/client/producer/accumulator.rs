@@ -112,15 +112,13 @@ impl Accumulator {
         self.memory_bytes -= memory_bytes;
         let buffer = buffer.filter(|_| memory_bytes == self.batch_bytes && self.spare.len() < SPARE_MAX);
         if let Some(Ok(buffer)) = buffer.map(Bytes::try_into_mut) {
-            let mut buffer = Vec::from(buffer);
-            buffer.resize(memory_bytes, 0);
-            self.spare.push(buffer);
+            self.spare.extend(Some(Vec::from(buffer)).filter(|buffer| buffer.capacity() == memory_bytes));
         }
     }
 
     fn buffer(&mut self, bytes: usize) -> Vec<u8> {
         let spare = if bytes == self.batch_bytes { self.spare.pop() } else { None };
-        spare.unwrap_or_else(|| vec![0; bytes])
+        spare.unwrap_or_else(|| Vec::with_capacity(bytes))
     }
 
     fn note(&mut self, now: Instant, shape: &Shape<'_>) {

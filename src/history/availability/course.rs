@@ -35,6 +35,7 @@ pub(super) struct Window {
     /// The end of the load, or of its last operation.
     pub end: Instant,
     first_fault: Option<Instant>,
+    threshold: Duration,
 }
 
 impl Default for Course {
@@ -72,7 +73,7 @@ impl Course {
         let first_event = Instant::earliest([first_success, first_fault]);
         let is_election_overdue = first_event.unwrap_or(load_end) > load_begin + self.first_election_max;
         let began = if is_election_overdue { load_begin } else { first_event? };
-        Some(Window { began, load_end, end, first_fault })
+        Some(Window { began, load_end, end, first_fault, threshold: self.threshold })
     }
 }
 
@@ -81,6 +82,8 @@ impl Window {
     pub fn leaves_out(&self, attempt: &Attempt) -> bool {
         let Some(end) = attempt.end.filter(|_| attempt.begin < self.began) else { return false };
         let is_undisturbed = self.first_fault.is_none_or(|fault| end <= fault);
-        end <= self.began || (attempt.ending == Ending::Succeeded && is_undisturbed)
+        // The election may have used up the operation's timeout, which then ends just after another client's first success.
+        let is_served = attempt.ending == Ending::Succeeded || end <= self.began + self.threshold;
+        end <= self.began || (is_served && is_undisturbed)
     }
 }

@@ -242,7 +242,7 @@ impl Node {
             committed: self.replica.known_committed(),
             last_epoch: log.last_epoch(),
             identity: self.replica.log_identity(),
-            has_vote: true,
+            vote_epoch: Some(self.replica.view().epoch),
             bytes: Bytes::new(),
             plants: self.config.raft.plants,
         })

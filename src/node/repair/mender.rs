@@ -248,7 +248,7 @@ impl Mender {
             committed: hole.committed,
             last_epoch: hole.last_epoch,
             identity: hole.identity,
-            has_vote: hole.quorum.is_some(),
+            vote_epoch: hole.quorum.as_ref().map(|state| state.epoch),
             bytes,
             plants: self.plants,
         }

@@ -3,7 +3,7 @@
 //! A batch with a valid checksum and the offset of the hole is the missing one if any of these holds:
 //! - `leader-epoch-checkpoint` has its epoch for that offset;
 //! - that file is lost, and both logs have the same epoch at a later offset, the *witness*;
-//! - both nodes know that the offset is committed;
+//! - both nodes know that the offset is committed, and this node has been in the batch's epoch or a later one;
 //! - the damaged bytes have its checksum or its records, and its epoch fits the batch before.
 //!
 //! A batch is uncommitted if a peer lacks it, and has a later last epoch. The leader of that epoch had every batch that was
@@ -34,8 +34,8 @@ pub(crate) struct Wanted<'a> {
     pub committed: Offset,
     pub last_epoch: Epoch,
     pub identity: Option<LogIdentity>,
-    /// Whether the node still has its quorum-state.
-    pub has_vote: bool,
+    /// The epoch in the node's quorum-state; `None` if that file is lost.
+    pub vote_epoch: Option<Epoch>,
     /// The damaged bytes. They are needed only if the epoch or the id of the log is unknown.
     pub bytes: Bytes,
     pub plants: Plants,
@@ -103,7 +103,7 @@ impl Wanted<'_> {
     /// believes only a quorum that has a leader. A node that still has its vote cannot wait for a leader, because the election may
     /// need that vote.
     fn may_have_other_log(&self, peer: &Holding) -> bool {
-        let has_lost_identity = self.identity.is_none() && !self.has_vote;
+        let has_lost_identity = self.identity.is_none() && self.vote_epoch.is_none();
         has_lost_identity && peer.identity.and_then(LogIdentity::final_id).is_some() && !peer.has_leader
     }
 
@@ -178,7 +178,9 @@ impl Wanted<'_> {
         }
         let is_witnessed =
             offer.has_witness == Some(true) && self.witness.is_some_and(|it| batch.base_offset() <= it.start);
-        let is_committed = batch.end() <= self.committed.min(offer.committed);
+        // After `storage allow-vote`, the peers may have committed another batch at this offset, in a much later epoch.
+        let is_too_new = self.vote_epoch.is_some_and(|epoch| epoch.max(self.last_epoch) < batch.leader_epoch());
+        let is_committed = batch.end() <= self.committed.min(offer.committed) && !is_too_new;
         is_witnessed || is_committed || self.resembles(batch)
     }
 

@@ -6,18 +6,11 @@ use std::time::{Duration, Instant};
 use std::{fs, io, thread};
 
 use crate::real_quorum::bench::appender::{Appender, Writes};
+use crate::report::bench::tables::APPEND_BYTES;
 use crate::server::signals::Interrupt;
 
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct DiskRate {
-    pub writers: u16,
-    pub writes: Writes,
-    /// Of each writer, in units of 2²⁰ bytes.
-    pub mb_per_second: f64,
-}
-
-/// The rate of each way to write that works in this directory.
-pub(super) fn rates(directory: &Path, writers: u16, time: Duration, interrupt: &Interrupt) -> Vec<DiskRate> {
+/// Each way to write that works in this directory, with the rate of each writer in units of 2²⁰ bytes a second.
+pub(super) fn rates(directory: &Path, writers: u16, time: Duration, interrupt: &Interrupt) -> Vec<(Writes, f64)> {
     let files = Vec::from_iter((0..writers).map(|writer| directory.join(format!("disk-{writer}.tmp"))));
     let rate = |writes| {
         let total: io::Result<f64> = thread::scope(|scope| {
@@ -26,7 +19,7 @@ pub(super) fn rates(directory: &Path, writers: u16, time: Duration, interrupt: &
             threads.into_iter().map(|thread| thread.join().expect("a writer must not panic")).sum()
         });
         files.iter().for_each(|file| drop(fs::remove_file(file)));
-        Some(DiskRate { writers, writes, mb_per_second: total.ok()? / f64::from(writers) })
+        Some((writes, total.ok()? / f64::from(writers)))
     };
     Writes::ALL.into_iter().filter_map(rate).collect()
 }
@@ -39,6 +32,3 @@ fn write(path: &Path, writes: Writes, time: Duration, interrupt: &Interrupt) -> 
     }
     Ok(file.end as f64 / f64::from(1 << 20) / began.elapsed().as_secs_f64())
 }
-
-/// About the bytes that one producer has in flight.
-pub(crate) const APPEND_BYTES: usize = 512 << 10;

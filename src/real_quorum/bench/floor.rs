@@ -12,7 +12,9 @@
 //!  follower ◀── leader    length u32 + bytes
 //! ```
 
-#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files, sockets and time")]
+#![expect(clippy::disallowed_methods, reason = "real processes, files, sockets and time")]
+
+mod client;
 
 use std::collections::VecDeque;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
@@ -20,28 +22,28 @@ use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use mio::{Events, Interest, Poll, Token};
 
+use crate::os::usage::cpu_time_of;
 use crate::real_quorum::bench::appender::{Appender, Writes};
-use crate::real_quorum::bench::measured_quorum::cpu_seconds;
-use crate::real_quorum::bench::{Load, Row};
+use crate::real_quorum::bench::floor::client::Client;
+use crate::real_quorum::bench::round::{Cost, Round, Schedule};
 use crate::real_quorum::members::{SystemError, system};
-use crate::server::load::histogram::Latencies;
+use crate::report::bench::case::Load;
 use crate::server::signals::Interrupt;
 
-/// One measurement of the floor.
+/// The floor of one case.
 #[derive(Clone, Debug)]
-pub struct Floor<'a> {
+pub(super) struct Floor<'a> {
     /// Processes, the leader included.
     pub nodes: u16,
     /// Bytes of a record's value.
     pub record_bytes: usize,
     /// The load; the floor has one client that does the work of all.
     pub load: Load,
-    /// How long to measure, after a quarter of that to warm up.
-    pub seconds: Duration,
+    pub writes: Writes,
     /// Where the files are.
     pub directory: &'a Path,
 }
@@ -60,32 +62,18 @@ impl Drop for Processes {
 }
 
 impl Floor<'_> {
-    /// The way to write that has the highest rate in a short trial of this load.
-    pub(super) fn cheapest(
-        &self,
-        ways: impl Iterator<Item = Writes>,
-        interrupt: &Interrupt,
-    ) -> Result<Writes, SystemError> {
-        let (trial, mut best) = (Floor { seconds: self.seconds / 4, ..*self }, (0.0, Writes::Plain));
-        for writes in ways {
-            let rate = trial.measure(writes, interrupt)?.records_per_second();
-            best = if rate > best.0 { (rate, writes) } else { best };
-        }
-        Ok(best.1)
-    }
-
     /// Starts the processes, loads them, and ends them.
-    pub(super) fn measure(&self, writes: Writes, interrupt: &Interrupt) -> Result<Row, SystemError> {
+    pub fn measure(&self, schedule: Schedule, interrupt: &Interrupt) -> Result<Round, SystemError> {
         let files: Vec<PathBuf> =
             (0..self.nodes).map(|node| self.directory.join(format!("floor-{node}.tmp"))).collect();
         let measured =
-            self.measure_with(&files, writes, interrupt).map_err(|source| system("measure the floor", source));
+            self.measure_with(&files, schedule, interrupt).map_err(|source| system("measure the floor", source));
         files.iter().for_each(|file| drop(std::fs::remove_file(file)));
         measured
     }
 
-    fn measure_with(&self, files: &[PathBuf], writes: Writes, interrupt: &Interrupt) -> io::Result<Row> {
-        let program = std::env::current_exe()?;
+    fn measure_with(&self, files: &[PathBuf], schedule: Schedule, interrupt: &Interrupt) -> io::Result<Round> {
+        let (program, writes) = (std::env::current_exe()?, self.writes);
         let frame_bytes = self.record_bytes + LENGTH_BYTES;
         let mut processes = Processes::default();
         let mut leader = Command::new(&program)
@@ -115,120 +103,18 @@ impl Floor<'_> {
             processes.0.push(follower.process_group(0).spawn()?);
         }
         let port = port.trim().parse().map_err(|_| io::Error::other("the leader of the floor did not say its port"))?;
-        let cpu = |processes: &Processes| -> f64 {
-            processes.0.iter().map(|process| cpu_seconds(process.id())).sum::<f64>() + cpu_seconds(std::process::id())
-        };
-        let mut client = Client::connect(port, frame_bytes, self.load.in_flight)?;
-        client.run(self.seconds / 4, interrupt)?;
-        client.forget();
-        let before = cpu(&processes);
-        let seconds = client.run(self.seconds, interrupt)?;
-        Ok(Row {
-            nodes: self.nodes,
-            record_bytes: self.record_bytes,
-            load: self.load,
-            records: client.acked - client.acked_before,
-            seconds,
-            latencies: client.latencies.percentiles(),
-            requests: client.writes,
-            syncs: 0,
-            cpu_seconds: cpu(&processes) - before,
-            client_cpu_seconds: None,
-            writes: Some(writes),
-            checked: None,
+        let cpu_time =
+            || processes.0.iter().map(Child::id).chain([std::process::id()]).map(cpu_time_of).sum::<Duration>();
+        let mut client = Client::connect(port, frame_bytes, self.load)?;
+        client.run(schedule.warm_up(), interrupt)?;
+        let before = cpu_time();
+        let round = client.run(schedule, interrupt)?;
+        Ok(Round {
+            cost: Cost { cpu_seconds: cpu_time().saturating_sub(before).as_secs_f64(), ..Cost::default() },
+            ..round
         })
     }
 }
-
-/// Keeps so many records under way.
-struct Client {
-    stream: TcpStream,
-    frame_bytes: usize,
-    /// Whole frames, to be sent a part of.
-    frames: Vec<u8>,
-    in_flight: u64,
-    sent: u64,
-    acked: u64,
-    acked_before: u64,
-    writes: u64,
-    /// When records were sent: moments, and the count sent by then.
-    moments: VecDeque<(Instant, u64)>,
-    latencies: Latencies,
-}
-
-impl Client {
-    fn connect(port: u16, frame_bytes: usize, in_flight: u64) -> io::Result<Client> {
-        let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
-        stream.set_nodelay(true)?;
-        stream.set_read_timeout(Some(ANSWER_WITHIN))?;
-        stream.set_write_timeout(Some(ANSWER_WITHIN))?;
-        stream.write_all(b"C")?;
-        let value_bytes = u32::try_from(frame_bytes - LENGTH_BYTES).expect("invariant: records are small");
-        let mut frame = value_bytes.to_be_bytes().to_vec();
-        frame.resize(frame_bytes, 7);
-        let frames = frame.repeat(in_flight.min(BURST_BYTES as u64 / frame_bytes as u64 + 1) as usize);
-        Ok(Client {
-            stream,
-            frame_bytes,
-            frames,
-            in_flight,
-            sent: 0,
-            acked: 0,
-            acked_before: 0,
-            writes: 0,
-            moments: VecDeque::new(),
-            latencies: Latencies::new(),
-        })
-    }
-
-    fn forget(&mut self) {
-        self.latencies.clear();
-        self.acked_before = self.acked;
-        self.writes = 0;
-    }
-
-    fn run(&mut self, time: Duration, interrupt: &Interrupt) -> io::Result<f64> {
-        let began = Instant::now();
-        while began.elapsed() < time {
-            interrupt.check()?;
-            while self.sent < self.acked + self.in_flight {
-                let free = self.acked + self.in_flight - self.sent;
-                let count = free.min((self.frames.len() / self.frame_bytes) as u64);
-                self.sent += count;
-                self.moments.push_back((Instant::now(), self.sent));
-                self.writes += 1;
-                self.stream.write_all(&self.frames[..count as usize * self.frame_bytes]).map_err(name_silence)?;
-            }
-            let mut committed = [0; 8];
-            self.stream.read_exact(&mut committed).map_err(name_silence)?;
-            self.on_acked(u64::from_be_bytes(committed) / self.frame_bytes as u64);
-        }
-        Ok(began.elapsed().as_secs_f64())
-    }
-
-    fn on_acked(&mut self, acked: u64) {
-        let now = Instant::now();
-        while let Some(&(at, until)) = self.moments.front() {
-            let count = until.min(acked) - self.acked;
-            self.latencies.record(now.duration_since(at), count);
-            self.acked += count;
-            if until > acked {
-                break;
-            }
-            self.moments.pop_front();
-        }
-    }
-}
-
-/// Puts the timeout of a socket into words.
-fn name_silence(error: io::Error) -> io::Error {
-    match error.kind() {
-        ErrorKind::WouldBlock => io::Error::other(format!("its leader has not answered within {ANSWER_WITHIN:?}")),
-        _ => error,
-    }
-}
-
-const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 
 /// A follower, until its leader is gone.
 pub(crate) fn follow(port: u16, file: &Path, writes: Writes) -> io::Result<()> {
@@ -273,11 +159,12 @@ pub(crate) fn lead(file: &Path, nodes: u16, frame_bytes: usize, writes: Writes) 
         let token = Token(leader.peers.len());
         poll.registry().register(&mut stream, token, Interest::READABLE | Interest::WRITABLE)?;
         let follower = (kind[0] == b'F').then_some(Follower { offset: 0, is_waiting: false });
-        leader.peers.push(Peer { stream, follower, input: Vec::new(), output: Vec::new(), sent: 0 });
+        leader.peers.push(Peer { stream, follower, input: Vec::new(), has_more: false, output: Vec::new(), sent: 0 });
     }
     let mut events = Events::with_capacity(64);
     while leader.turn()? {
-        poll.poll(&mut events, None)?;
+        // The poll does not report the bytes again that a turn has left in a socket.
+        poll.poll(&mut events, leader.peers.iter().any(|peer| peer.has_more).then_some(Duration::ZERO))?;
     }
     Ok(())
 }
@@ -299,6 +186,8 @@ struct Peer {
     /// `None` for the client.
     follower: Option<Follower>,
     input: Vec<u8>,
+    /// Whether the last turn has ended before the socket was empty.
+    has_more: bool,
     output: Vec<u8>,
     sent: usize,
 }
@@ -401,6 +290,7 @@ impl Peer {
     /// Reads what there is; `false` at the end.
     fn read(&mut self) -> io::Result<bool> {
         let mut total = 0;
+        self.has_more = false;
         while total < TURN_BYTES {
             let at = self.input.len();
             self.input.resize(at + READ_BYTES, 0);
@@ -414,6 +304,7 @@ impl Peer {
                 Err(error) => return Err(error),
             }
         }
+        self.has_more = true;
         Ok(true)
     }
 
@@ -434,9 +325,6 @@ impl Peer {
 }
 
 const LENGTH_BYTES: usize = 4;
-
-/// Bytes that a client writes at once.
-const BURST_BYTES: usize = 64 << 10;
 
 /// Bytes read at once.
 const READ_BYTES: usize = 64 << 10;

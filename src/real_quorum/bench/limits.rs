@@ -13,27 +13,15 @@ use std::time::{Duration, Instant};
 use rustix::fs::{FallocateFlags, fallocate};
 
 use crate::real_quorum::members::{SystemError, system};
+use crate::report::schema::bench::MachineLimits;
 use crate::server::load::histogram::Latencies;
 
-/// The machine's limits.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Limits {
-    /// Median time of an append of 128 bytes with fdatasync, to a preallocated file, one writer.
-    pub fdatasync_p50_us: u64,
-    /// How many of them a second.
-    pub fdatasync_per_second: f64,
-    /// Median round trip of 64 bytes over loopback, two threads.
-    pub loopback_round_trip_p50_us: u64,
-    /// Writing 256 MiB in steps of 1 MiB, one fdatasync at the end, MiB a second.
-    pub sequential_write_mb_per_second: f64,
-}
-
 /// Measures them, within about three seconds.
-pub fn measure(directory: &Path) -> Result<Limits, SystemError> {
+pub fn measure(directory: &Path) -> Result<MachineLimits, SystemError> {
     let file = directory.join("limits.tmp");
     let measured = measure_file(&file).and_then(|(p50, rate, sequential)| {
         let round_trip = round_trip()?;
-        Ok(Limits {
+        Ok(MachineLimits {
             fdatasync_p50_us: p50,
             fdatasync_per_second: rate,
             loopback_round_trip_p50_us: round_trip,

@@ -1,9 +1,9 @@
 //! `bench`: a real quorum under fixed loads, beside the limits of the machine.
 //!
-//! Every load is measured twice in turn: on a quorum of real nodes, and on the *pull floor*, as many bare processes that
+//! Every load is measured in short rounds, in turn on a quorum of real nodes and on the *pull floor*: as many bare processes that
 //! replicate bytes by pull with the same syncs and no protocol at all. No correct quorum can be much faster than that, so
 //! a figure has a meaning only as a share of the floor of the same minute: absolute figures change threefold within the hour
-//! on a shared machine.
+//! on a shared machine. A quorum that runs elsewhere has no floor.
 //!
 //! | file | is |
 //! |---|---|
@@ -11,115 +11,82 @@
 //! | `disk` | the syncs of as many writers as a quorum has |
 //! | [`floor`] | the bare processes |
 //! | `appender` | their ways to write |
-//! | [`run`] | all loads in turn |
-//! | [`measured_quorum`] | a quorum with its counters |
-//! | [`compare`] | thresholds, and one result against another |
+//! | [`run`], `search` | all loads in turn; the rates that `--rate auto` tries |
+//! | `measured_quorum` | one round on a quorum |
+//! | [`local`], `counters` | the quorum that `bench` starts; the metrics of nodes |
+//! | [`round`] | the length and the result of a round, and the row of all rounds |
+//!
+//! `report::bench` has the tables, the verdicts and the page.
 
 pub(crate) mod appender;
-pub(crate) mod compare;
+mod counters;
 pub(crate) mod disk;
 pub(crate) mod floor;
 pub(crate) mod limits;
-pub(crate) mod measured_quorum;
+pub(crate) mod local;
+mod measured_quorum;
+pub(crate) mod round;
 pub(crate) mod run;
+pub(crate) mod search;
 
 use std::path::PathBuf;
 use std::time::Duration;
 
 use crate::campaign::store::files::WriteError;
-use crate::history_files::check::Verdict;
-use crate::real_quorum::bench::appender::Writes;
-use crate::real_quorum::bench::disk::DiskRate;
-use crate::real_quorum::bench::limits::Limits;
+use crate::ids::Endpoint;
 use crate::real_quorum::members::SystemError;
-use crate::server::load::histogram::Percentiles;
+use crate::report::bench::case::Load;
+use crate::report::bench::threshold::Threshold;
 use crate::server::load::reading::ReadError;
 
 /// The settings of `bench`.
 #[derive(Clone, Debug)]
-pub struct Options {
-    /// Sizes of quorums.
-    pub nodes: Vec<u16>,
+pub(crate) struct Options {
+    pub target: Target,
     /// Bytes of a record's value.
     pub record_bytes: Vec<usize>,
     pub loads: Vec<Load>,
-    /// How long each is measured, after a quarter of that to warm up.
-    pub seconds: Duration,
-    /// How often each is measured; the median counts.
-    pub rounds: usize,
-    /// Bytes of a batch. (`batch.size`)
-    pub batch_bytes: usize,
+    /// Whether the highest rate that keeps the thresholds is searched, after the loads.
+    pub searches: bool,
+    pub thresholds: Vec<Threshold>,
+    /// See [`round::Schedule::of`].
+    pub time: Option<Duration>,
+    pub rounds: Option<u32>,
+    /// Bytes of a batch (`batch.size`); `None` lets the load decide.
+    pub batch_bytes: Option<usize>,
+    /// Whether every load writes a history, which is checked.
+    pub check: bool,
+    /// Gets the first trouble of a round's producers, such as a lost connection.
+    pub warn: fn(&str),
+}
+
+/// The quorums to measure.
+#[derive(Clone, Debug)]
+pub(crate) enum Target {
+    Local(LocalQuorums),
+    Remote(RemoteQuorum),
+}
+
+/// Quorums that `bench` starts itself.
+#[derive(Clone, Debug)]
+pub(crate) struct LocalQuorums {
+    /// Their sizes.
+    pub nodes: Vec<u16>,
     /// Port of the first node.
     pub base_port: u16,
     /// Properties for every node.
     pub overrides: Vec<(String, String)>,
     /// Where quorums and floors keep their files.
     pub directory: PathBuf,
-    /// Whether every load writes a history, which is checked.
-    pub check: bool,
 }
 
-/// A load that waits for its answers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Load {
-    /// Records under way at a time, all clients together.
-    pub in_flight: u64,
-    /// Clients, each with connections of its own.
-    pub clients: u32,
-}
-
-/// The result of one load.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Row {
-    /// Nodes of the quorum, or processes of the floor.
-    pub nodes: u16,
-    /// Bytes of a record's value.
-    pub record_bytes: usize,
-    pub load: Load,
-    /// Records acknowledged.
-    pub records: u64,
-    /// In so many seconds.
-    pub seconds: f64,
-    /// How long each took, from when it was sent.
-    pub latencies: Percentiles,
-    /// Produce requests.
-    pub requests: u64,
-    /// Syncs of files, all nodes together.
-    pub syncs: u64,
-    /// CPU time of all processes, the client's included.
-    pub cpu_seconds: f64,
-    /// The client's part of it; `None` for the floor.
-    pub client_cpu_seconds: Option<f64>,
-    /// The floor's way to write; `None` for a quorum.
-    pub(crate) writes: Option<Writes>,
-    /// The verdict on its history, if one was written.
-    pub checked: Option<Checked>,
-}
-
-/// A history that was checked.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Checked {
-    pub operations: u64,
-    /// How long that took.
-    pub seconds: f64,
-    pub verdict: Verdict,
-}
-
-/// Everything that was measured.
+/// A quorum that runs already, or partition 0 of a Kafka topic.
 #[derive(Clone, Debug)]
-pub struct Measured {
-    /// The limits of the machine.
-    pub limits: Limits,
-    /// The speed of the disk, for each number of writers and each way to write.
-    pub(crate) disk: Vec<DiskRate>,
-    /// The nodes.
-    pub rows: Vec<Row>,
-    /// The floor under each of them.
-    pub floor: Vec<Row>,
-    /// Whether it was told to stop before everything was measured.
-    pub is_partial: bool,
-    /// The error that ended it after the first load.
-    pub error: Option<String>,
+pub(crate) struct RemoteQuorum {
+    pub bootstrap: Vec<Endpoint>,
+    pub topic: String,
+    /// Where kraftbed's nodes serve their metrics; may be empty.
+    pub metrics: Vec<Endpoint>,
 }
 
 /// Why something could not be measured.
@@ -131,30 +98,8 @@ pub enum BenchError {
     NotReady { why: String },
     /// The load failed.
     Load(ReadError),
-    /// A history that must be kept cannot be written.
-    History(WriteError),
-}
-
-impl Row {
-    /// Whether its history is one that no log and its producers could have given.
-    pub fn is_violated(&self) -> bool {
-        matches!(&self.checked, Some(Checked { verdict: Verdict::NotLinearizable { .. }, .. }))
-    }
-
-    /// The rate.
-    pub fn records_per_second(&self) -> f64 {
-        self.records as f64 / self.seconds
-    }
-
-    /// The rate of values, in units of 1024 · 1024 bytes, as Kafka's tools count.
-    pub fn mb_per_second(&self) -> f64 {
-        self.records_per_second() * self.record_bytes as f64 / (1024.0 * 1024.0)
-    }
-
-    /// How well records were batched.
-    pub fn records_per_request(&self) -> f64 {
-        if self.requests == 0 { 0.0 } else { self.records as f64 / self.requests as f64 }
-    }
+    /// A history cannot be kept, or old data cannot be removed.
+    Files(WriteError),
 }
 
 impl std::fmt::Display for BenchError {
@@ -163,7 +108,7 @@ impl std::fmt::Display for BenchError {
             BenchError::System(error) => error.fmt(f),
             BenchError::NotReady { why } => write!(f, "the quorum cannot be measured: {why}"),
             BenchError::Load(error) => error.fmt(f),
-            BenchError::History(error) => error.fmt(f),
+            BenchError::Files(error) => error.fmt(f),
         }
     }
 }

@@ -144,7 +144,7 @@ impl fmt::Display for SideError {
 }
 
 /// The letter of the side at this position.
-pub(super) fn letter(side: usize) -> char {
+pub(crate) fn letter(side: usize) -> char {
     char::from(b'A' + side as u8)
 }
 

@@ -10,7 +10,7 @@
 //! | [`history::CheckOutput`] | `check --output-format json` |
 //! | [`hunt::HuntOutput`] | `hunt --output-format json` |
 //! | [`torture::TortureOutput`] | `torture --output-format json` |
-//! | [`bench::BenchResult`] | `bench --output-format json`, and the file that `bench --baseline` reads |
+//! | [`bench::BenchResult`] | `bench --output-format json`, and the file that `bench` writes |
 //! | [`perf::PerfOutput`] | `producer-perf-test --output-format json` |
 //!
 //! Several files share groups of keys. Such a group is a struct, too, which the struct of each file flattens. A reader takes only

@@ -19,6 +19,7 @@ use std::sync::mpsc::{Receiver, Sender, TryRecvError, channel};
 use std::thread::JoinHandle;
 use std::{io, thread};
 
+use bytes::Bytes;
 use mio::Waker;
 
 use crate::log::{DiskSeq, FileOp, FileQueue, QueuedOp};
@@ -118,7 +119,7 @@ impl Disk {
     /// Hands what waits to the disk thread, also a lone operation.
     pub fn hand_over(&mut self) {
         let Some(directory) = self.take_directory() else { return };
-        let operations = std::iter::from_fn(|| self.queue.next()).collect();
+        let operations = std::iter::from_fn(|| self.queue.next()).fold(Vec::new(), join);
         let jobs = self.jobs.as_ref().expect("invariant: the disk thread lives as long as the disk");
         jobs.send(Job { directory, operations }).expect("the disk thread must not end before the disk");
     }
@@ -168,6 +169,26 @@ impl Drop for Disk {
             self.background.close();
         }
     }
+}
+
+/// Adds an operation to a job. A write that continues the one before becomes a part of it, so that a group commit is one write.
+fn join(mut job: Vec<QueuedOp>, next: QueuedOp) -> Vec<QueuedOp> {
+    let size = |parts: &[Bytes]| parts.iter().map(|part| part.len() as u64).sum::<u64>();
+    if let Some(QueuedOp { op: FileOp::Write { file, at, bytes }, completes: None }) = job.last_mut()
+        && let QueuedOp { op: FileOp::Write { file: next_file, at: next_at, bytes: next_bytes }, completes: None } = &next
+        && let end = *at + size(bytes)
+        && let Some(last) = bytes.last_mut()
+        && file == next_file
+        // An append begins on the end mark of the one before, and covers it.
+        && let Some(covered) = end.checked_sub(*next_at).filter(|&covered| covered <= size(next_bytes))
+        && let Some(kept) = last.len().checked_sub(covered as usize)
+    {
+        last.truncate(kept);
+        bytes.extend_from_slice(next_bytes);
+    } else {
+        job.push(next);
+    }
+    job
 }
 
 fn serve_jobs(jobs: &Receiver<Job>, background: &Background, reports: &Sender<Report>, waker: &Waker) {
@@ -284,6 +305,27 @@ mod tests {
         assert!(disk.directory.is_none());
         await_thread(&mut disk, &mut poll, &mut done);
         assert_eq!((done, content(&scratch).as_deref()), (vec![DiskSeq(1)], Some(&b"one"[..])));
+    }
+
+    #[test]
+    fn joined_writes_leave_the_bytes_of_the_single_ones() {
+        let content = |operations: &[QueuedOp]| {
+            let mut file = [0; 64];
+            for operation in operations {
+                let FileOp::Write { at, bytes, .. } = &operation.op else { continue };
+                let bytes = bytes.concat();
+                file[*at as usize..][..bytes.len()].copy_from_slice(&bytes);
+            }
+            file
+        };
+        let prng = &mut Prng::new(1, 0);
+        for _ in 0..2000 {
+            let parts: [&[&[u8]]; 4] = [&[b"a"], &[b"bcd", b"ef"], &[b"ghijk"], &[b"l", b"mnop"]];
+            let single = Vec::from_iter((0..4).map(|_| write(prng.below(12), parts[prng.below(4) as usize])));
+            assert_eq!(content(&single.iter().cloned().fold(Vec::new(), join)), content(&single), "{single:?}");
+        }
+        let appends = [write(0, &[b"one", b"MARK"]), write(3, &[b"two", b"MARK"]), sync(1), write(6, &[b"three"])];
+        assert_eq!(appends.into_iter().fold(Vec::new(), join).len(), 3);
     }
 
     #[test]

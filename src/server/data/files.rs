@@ -28,7 +28,7 @@ use crate::log::file::{Directory, PARTITION_DIRECTORY};
 use crate::log::{FileName, FileOp, FileRange};
 use crate::server::clock::Clock;
 use crate::server::data::lock::HeldLock;
-use crate::server::data::zeros::Unwritten;
+use crate::server::data::zeros::{self, Unwritten};
 use crate::sort::Sort;
 
 /// A directory of `log.dirs`, open and locked.
@@ -204,8 +204,7 @@ impl DataDirectory {
     fn sync(&mut self, name: FileName) -> Result<(), FileError> {
         let begun = self.clock.monotonic();
         let OpenFile { file, unwritten, .. } = self.handle(name)?;
-        let zeros = unwritten.take_zeros();
-        let filled = file.write_all_at(&vec![0; (zeros.end - zeros.start) as usize], zeros.start);
+        let filled = zeros::write(file, unwritten.take_zeros());
         // fdatasync: it writes the length too when a reader needs it, and spares the journal the times.
         // On macOS only F_FULLFSYNC empties the disk's cache. `sync_data` and `sync_all` use it; rustix's `fsync` does not.
         let synced = filled.and_then(|()| file.sync_data()).inspect_err(|_| drop_cache(file));

@@ -6,6 +6,7 @@
 //! | `zeros` | says where zeros are written ahead of appends, so that syncs take less time |
 //! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
 //! | `reader` | the thread that reads for a running node |
+//! | `cache` | tells the kernel which pages to drop, and which to read ahead |
 //! | [`start`] | the system calls of a start |
 //! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
 //! | `background` | the thread that raises the recovery point |
@@ -16,6 +17,7 @@
 
 pub(crate) mod allow_vote;
 mod background;
+pub(super) mod cache;
 pub(crate) mod disk;
 pub(crate) mod files;
 pub(crate) mod initial_voters;

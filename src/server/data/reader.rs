@@ -10,6 +10,7 @@ use bytes::Bytes;
 use mio::Waker;
 
 use crate::log::{FileRange, Gone, LoadId};
+use crate::server::data::cache::read_ahead;
 use crate::server::data::files::{FileError, read_range};
 
 /// The reads of a node, one at a time. The thread ends after its present read when this value is dropped.
@@ -33,6 +34,7 @@ impl Reader {
                 // Both fail only after the node has stopped.
                 let _ = to_node.send(read_range(&root, range).map(|bytes| bytes.ok_or(Gone)));
                 let _ = waker.wake();
+                read_ahead(&root, range);
             }
         })?;
         Ok(Reader { waiting: VecDeque::new(), under_way: None, ranges, results })

@@ -6,8 +6,10 @@
 //!
 //! Reserved space reads as zeros already. So no reader sees a change, and a power loss leaves the same bytes with and without it.
 
-use std::mem;
+use std::fs::File;
 use std::ops::Range;
+use std::os::unix::fs::FileExt;
+use std::{io, mem};
 
 /// The reserved space of a file that nothing has been written to.
 #[derive(Debug, Default)]
@@ -41,6 +43,14 @@ impl Unwritten {
         }
         start..self.space.start
     }
+}
+
+/// Fills this range of a file with zeros. ext4 caches one large write as one large page, all of whose blocks each later sync visits.
+/// So the zeros are written in pieces.
+pub(super) fn write(file: &File, range: Range<u64>) -> io::Result<()> {
+    static PIECE: [u8; 64 << 10] = [0; _];
+    let write_piece = |at: u64| file.write_all_at(&PIECE[..PIECE.len().min((range.end - at) as usize)], at);
+    range.clone().step_by(PIECE.len()).try_for_each(write_piece)
 }
 
 /// The largest sync that gains by zeros. Five batches of Kafka's producer are below it.

@@ -192,8 +192,11 @@ impl Drive {
         let patience = if has_ended { Duration::ZERO } else { patience };
         let deadlines = self.producers.iter().filter_map(Producer::deadline).chain(self.network.deadline());
         let deadline = if patience.is_zero() { None } else { deadlines.min() };
-        let patience = deadline.map_or(patience, |deadline| self.clock.until(deadline).min(patience));
-        self.network.wait(Some(patience), now)?;
+        let until_deadline = deadline.map_or(patience, |deadline| self.clock.until(deadline).min(patience));
+        match patience.is_zero() || patience >= EXACT_BELOW {
+            true => self.network.wait(Some(until_deadline), now)?,
+            false => self.network.wait_exactly(until_deadline, &self.clock)?,
+        }
         while let Some(event) = self.network.next_event() {
             let now = self.clock.monotonic();
             match event {
@@ -285,6 +288,9 @@ const CLIENT_SHIFT: u32 = 32;
 
 /// The producer waits all the same, because its broker may be Kafka's, where the topic may still be created.
 const ONLY_TOPIC: &str = ". The only topic of a kraftbed node is __cluster_metadata, unless kraftbed.topic renames it";
+
+/// A caller with less patience than this has a record that is due then. A late record would count as a slow one.
+const EXACT_BELOW: Duration = Duration::from_secs(1);
 
 /// How often problems are reported.
 const TROUBLE_INTERVAL: Duration = Duration::from_secs(1);

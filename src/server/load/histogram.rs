@@ -37,6 +37,11 @@ impl Latencies {
         self.histogram.saturating_record_n(micros, records);
     }
 
+    /// Adds all latencies of another load.
+    pub(crate) fn add(&mut self, other: &Latencies) {
+        self.histogram.add(&other.histogram).expect("invariant: all histograms have the same bounds");
+    }
+
     /// How many there are.
     pub fn count(&self) -> u64 {
         self.histogram.len()

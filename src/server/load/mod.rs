@@ -13,12 +13,13 @@
 //! | [`settings`] | producer properties, as Kafka reads and refuses them |
 //! | [`payload`], [`random`] | the content of records |
 //! | [`pace`] | the times at which records are sent |
-//! | [`stats`], [`histogram`] | results for people and programs |
+//! | [`stats`], [`histogram`], [`meter`] | results for people and programs |
 //! | [`ledger`], [`reading`] | acknowledged records, compared with the log |
 
 pub(crate) mod drive;
 pub(crate) mod histogram;
 pub(crate) mod ledger;
+pub(crate) mod meter;
 pub(crate) mod myself;
 pub(crate) mod pace;
 pub(crate) mod payload;

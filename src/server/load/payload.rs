@@ -98,7 +98,12 @@ impl Payloads {
     #[inline]
     pub fn advance(&mut self) {
         self.number += self.stride;
-        if !matches!((&self.source, self.keys), (Source::Letters(_), Keys::None)) {
+        let keeps_value = match &self.source {
+            Source::Letters(_) => true,
+            Source::Texts(texts) => texts.len() == 1,
+            Source::Numbers | Source::Named(_) => false,
+        };
+        if !keeps_value || self.keys != Keys::None {
             self.prepare();
         }
     }

@@ -9,6 +9,7 @@
 //! A burst writes a few KiB of records at one reading of the clock. Latencies are therefore measured from the beginning of
 //! a burst: never too short.
 
+mod delivery;
 mod read_back;
 
 use std::io;
@@ -19,10 +20,12 @@ use crate::history::{ClientId, Invocation, Recorder};
 use crate::ids::Offset;
 use crate::prng::Prng;
 use crate::server::load::drive::Drive;
-use crate::server::load::histogram::{Latencies, Percentiles};
+use crate::server::load::histogram::Latencies;
 use crate::server::load::ledger::{Ledger, Report};
+use crate::server::load::meter::{Meter, Metered};
 use crate::server::load::pace::{Pace, Schedule};
 use crate::server::load::payload::{Keys, Payloads, Source};
+use crate::server::load::perf::delivery::{Acked, Delivery};
 use crate::server::load::reading::{Consumed, ReadError, Reader};
 use crate::server::load::stats::{Part, Stats};
 use crate::server::load::verifiable::outcome;
@@ -59,6 +62,10 @@ pub struct Plan {
     pub seed: u64,
     /// How often to say how it goes, ms.
     pub interval_ms: u64,
+    /// The length of the windows of the latencies; `None` for one window.
+    pub window: Option<Duration>,
+    /// Whether a consumer reads the records while they are written. Only for one client at a fixed pace.
+    pub has_consumer: bool,
     /// The phases after producing.
     pub after: FollowUp,
     /// Ends the sending. The test then has a result for the records so far.
@@ -103,9 +110,11 @@ pub struct Summary {
     /// From the first record to the last answer.
     pub took: Duration,
     /// How long records took, from when they were sent.
-    pub latencies: Percentiles,
+    pub(crate) latencies: Metered,
     /// How long they took from when they were due; none where the pace is unlimited, since nothing is due then.
-    pub corrected: Option<Percentiles>,
+    pub(crate) corrected: Option<Metered>,
+    /// How long they took from when they were due until the consumer had them, if the plan has one.
+    pub delivered: Option<Latencies>,
     /// Requests and the like.
     pub counters: Counters,
     /// The comparison of the log with the acknowledgements.
@@ -129,12 +138,16 @@ pub(crate) fn run(plan: &Plan, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<
     if plan.connects_first {
         test.connect(say)?;
     }
+    if plan.has_consumer {
+        test.delivery = Some(Delivery::start(test.reader()?)?);
+    }
     say(Line::Begins);
     test.start();
     test.produce(say)?;
     let end = test.drive.now();
     say(Line::Ends);
-    Ok(test.finish(end, from))
+    let delivered = test.delivery.take().filter(|_| !plan.interrupt.is_set()).map(Delivery::finish).transpose()?;
+    Ok(Summary { delivered, ..test.finish(end, from) })
 }
 
 struct Test<'a> {
@@ -155,8 +168,9 @@ struct Test<'a> {
     acked_end: Offset,
     /// Requests before the measurement.
     requests_before: u64,
-    latencies: Latencies,
-    corrected: Latencies,
+    latencies: Meter,
+    corrected: Meter,
+    delivery: Option<Delivery>,
     ledger: Ledger,
     history: Option<Recorder>,
     lines: Vec<String>,
@@ -226,8 +240,9 @@ impl<'a> Test<'a> {
             failed: 0,
             acked_end: Offset::ZERO,
             requests_before: 0,
-            latencies: Latencies::new(),
-            corrected: Latencies::new(),
+            latencies: Meter::new(now, None),
+            corrected: Meter::new(now, None),
+            delivery: None,
             ledger: Ledger::new(plan.settings.acks),
             history: plan.after.history.then(Recorder::new),
             lines: Vec::new(),
@@ -242,22 +257,22 @@ impl<'a> Test<'a> {
 
     fn start(&mut self) {
         self.start = self.drive.now();
+        self.latencies = Meter::new(self.start, self.plan.window);
+        self.corrected = Meter::new(self.start, self.plan.window);
         self.whole = Stats::new(self.start, self.plan.records, self.plan.interval_ms, Part::Whole);
     }
 
     /// Lets every client send one record, and forgets how long that took.
-    fn connect(&mut self, say: &mut dyn FnMut(Line)) -> io::Result<()> {
+    fn connect(&mut self, say: &mut dyn FnMut(Line)) -> Result<(), ReadError> {
         let shares: Vec<u64> =
             self.producers.iter_mut().map(|producer| std::mem::replace(&mut producer.share, 1)).collect();
         self.produce(say)?;
         self.producers.iter_mut().zip(shares).for_each(|(producer, share)| producer.share = share);
-        self.latencies.clear();
-        self.corrected.clear();
         self.requests_before = self.drive.counters().requests;
         Ok(())
     }
 
-    fn produce(&mut self, say: &mut dyn FnMut(Line)) -> io::Result<()> {
+    fn produce(&mut self, say: &mut dyn FnMut(Line)) -> Result<(), ReadError> {
         let mut is_flushing = false;
         loop {
             let mut patience = PATIENCE;
@@ -288,6 +303,7 @@ impl<'a> Test<'a> {
             let now = self.drive.now();
             while let Some((client, ended)) = self.drive.next_ended() {
                 self.on_ended(client, &ended, now, say);
+                self.await_delivery(client, &ended)?;
             }
             self.lines.drain(..).for_each(|line| say(Line::Progress(line)));
             if let Some(trouble) = self.drive.take_trouble() {
@@ -416,15 +432,23 @@ impl<'a> Test<'a> {
             if let Some(steady) = self.steady.as_mut().filter(|_| at >= self.steady_from) {
                 steady.record(now, at, u64::from(records), value_bytes, &mut self.lines);
             }
-            self.latencies.record(now.since(at), u64::from(records));
+            self.latencies.record(at, now, u64::from(records));
             if self.plan.pace != Pace::Unlimited {
                 let schedule = self.producers[client].schedule;
                 for number in record..record + u64::from(records) {
-                    self.corrected.record(now.since(schedule.due(self.start, number).min(at)), 1);
+                    self.corrected.record(schedule.due(self.start, number).min(at), now, 1);
                 }
             }
             record += u64::from(records);
         }
+    }
+
+    fn await_delivery(&mut self, client: usize, ended: &Ended) -> Result<(), ReadError> {
+        let (Some(delivery), Fate::Acked { base: Some(base) }) = (&mut self.delivery, ended.fate) else {
+            return Ok(());
+        };
+        let numbers = ended.first_record..ended.first_record + u64::from(ended.records);
+        delivery.on_acked(Acked { base, numbers, schedule: self.producers[client].schedule, start: self.start })
     }
 
     fn write_history(&mut self, client: usize, ended: &Ended, now: Instant) {
@@ -451,8 +475,9 @@ impl<'a> Test<'a> {
             failed: self.failed,
             bytes: self.whole.bytes(),
             took,
-            latencies: self.latencies.percentiles(),
-            corrected: (self.plan.pace != Pace::Unlimited).then(|| self.corrected.percentiles()),
+            latencies: self.latencies.finish(now),
+            corrected: (self.plan.pace != Pace::Unlimited).then(|| self.corrected.finish(now)),
+            delivered: None,
             counters: Counters { requests: counters.requests - self.requests_before, ..counters },
             report,
             consumed,

@@ -26,6 +26,7 @@ use mio::net::{TcpListener, TcpStream};
 use mio::{Events, Interest, Poll, Token, Waker};
 
 use crate::ids::{Endpoint, Listener};
+use crate::os::readable::await_input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::server::clock::Clock;
 use crate::server::net::addresses::{Addresses, Policy};
@@ -197,9 +198,9 @@ impl Network {
         for id in std::mem::take(&mut self.rested) {
             self.get_ready(id);
         }
-        let is_busy = !self.ready.is_empty() || !self.news.is_empty() || self.memory.has_work();
         let until_stall_check = self.stall_check.map(|at| at.max(now).since(now));
-        let timeout = if is_busy { Some(Duration::ZERO) } else { timeout.into_iter().chain(until_stall_check).min() };
+        let timeout =
+            if self.is_busy() { Some(Duration::ZERO) } else { timeout.into_iter().chain(until_stall_check).min() };
         let sleep = Clock::start();
         let polled = self.poll.poll(&mut self.events, timeout);
         // A lone voter may sleep for hours. With the time from before, the connection that wakes it would count as idle.
@@ -223,6 +224,18 @@ impl Network {
         }
         self.on_time(now);
         Ok(())
+    }
+
+    /// As [`Network::wait`], but the timeout is not rounded up to milliseconds. That costs one more system call.
+    pub(in crate::server) fn wait_exactly(&mut self, timeout: Duration, clock: &Clock) -> io::Result<()> {
+        if self.rested.is_empty() && !self.is_busy() {
+            await_input(self.poll.registry(), timeout)?;
+        }
+        self.wait(Some(Duration::ZERO), clock.monotonic())
+    }
+
+    fn is_busy(&self) -> bool {
+        !self.ready.is_empty() || !self.news.is_empty() || self.memory.has_work()
     }
 
     /// When [`Network::wait`] should return at the latest, for the network's own sake.

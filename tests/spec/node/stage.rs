@@ -112,6 +112,8 @@ impl Stage {
         let first = if args.parse_key("observer")?.unwrap_or(false) { 2 } else { 1 };
         let voters = VoterSet::new((first..first + voters).map(|id| voter(id, name)).collect());
         let mut raft = raft::Config::new(ReplicaId(1), voters);
+        // Time stands still between a script's commands. The scripts of the replica test this delay.
+        raft.high_watermark_delay = Duration::ZERO;
         raft.listeners = voter(1, name).endpoints;
         let for_clients = port.map(|port| Endpoint::new("localhost", port));
         raft.listeners.extend(for_clients.map(|endpoint| Listener { name: "PLAINTEXT".into(), endpoint }));

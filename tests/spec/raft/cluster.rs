@@ -174,12 +174,15 @@ impl Cluster {
         self.spoils_load = args.take_key("load") == Some("gone");
         let bootstrap: Option<u32> = args.take_key("bootstrap").map(str::parse).transpose()?;
         let mut config = Config::new(ReplicaId(0), set);
+        // Time stands still between a script's commands, so only the scripts about this delay have one.
+        config.high_watermark_delay = Duration::ZERO;
         while let Some((key, value)) = args.next_key() {
             match key {
                 "plant" => config.plants = config.plants.and(Plant::parse(value).ok_or("no such plant")?),
                 "tail" => self.tail_batches = value.parse()?,
                 "tail_bytes" => config.log_tail_bytes_max = value.parse()?,
                 "unflushed_bytes" => config.unflushed_bytes_max = value.parse()?,
+                "high_watermark_delay" => config.high_watermark_delay = duration(value)?,
                 "loads_max" => config.loads_max = value.parse()?,
                 "fetch_timeout" => config.fetch_timeout = duration(value)?,
                 "election_timeout" => config.election_timeout = duration(value)?,

@@ -1,10 +1,13 @@
 //! Fetches of replicas. Each one acknowledges the records below its offset, and requests those after it. (Kafka:
 //! `KafkaRaftClient.tryCompleteFetchRequest`.)
 //!
-//! The leader answers a fetch at once if it has records, a divergence, or a higher high watermark than the replica
-//! knows (KIP-1166), or if a linearizable read waits for the replica's next fetch (R10). Otherwise it parks the fetch.
+//! The leader answers a fetch at once if it has records or a divergence, or if a linearizable read waits for the replica's
+//! next fetch (R10). Otherwise it parks the fetch. A higher high watermark than the replica knows ends the wait after
+//! `high_watermark_delay` (KIP-1166).
 //! The answer is computed when the fetch is released, so the stale answer of Kafka's expired fetches (KAFKA-15100)
 //! cannot occur.
+
+use std::time::Duration;
 
 use bytes::Bytes;
 
@@ -15,6 +18,7 @@ use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::loaded::batches_from;
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, ResponseBody, SaidHighWatermark};
+use crate::raft::parked::Waiting;
 use crate::raft::role::leader::Leader;
 use crate::raft::role::leader::loads::Loading;
 use crate::raft::{ErrorCode, LinkId, Ticket, identity};
@@ -101,15 +105,21 @@ impl Leader {
         // Before the answer is made, so that it contains the new high watermark.
         self.acknowledge(ctx, &fetch, end);
         let is_answered_at_once = !batches.is_empty()
-            || fetch.request.max_wait.is_zero()
-            || knows_less(ctx, &fetch.request)
             || fetch.replica.is_some_and(|key| self.is_awaited_by_a_confirm(key))
             || self.fetches.len() >= ctx.config.parked_max
             || ctx.plants().contains(Plant::FetchesNeverWait);
         if is_answered_at_once {
             return self.reply(ctx, &fetch, Fetched::Records(batches));
         }
-        self.fetches.park(fetch.ticket, ctx.instant() + fetch.request.max_wait, fetch);
+        self.park(ctx, fetch);
+    }
+
+    /// Lets a fetch at the end of the log wait for records.
+    fn park(&mut self, ctx: &mut Context, fetch: ParkedFetch) {
+        match wait_of(ctx, &fetch.request) {
+            Duration::ZERO => self.reply_nothing(ctx, &fetch),
+            wait => self.fetches.park(fetch.ticket, ctx.instant() + wait, fetch),
+        }
     }
 
     /// Handles the records for a fetch from the disk. A leader truncates nothing, so the fetch position is still valid,
@@ -130,12 +140,15 @@ impl Leader {
         }
     }
 
-    /// Answers the parked fetches for which there are new records or a new high watermark.
+    /// Answers the parked fetches for which there are new records. A new high watermark shortens the wait of the others.
     pub(super) fn release_fetches(&mut self, ctx: &mut Context) {
-        let end = ctx.log.end();
-        for parked in self.fetches.take_all(|parked| parked.what.offset < end || knows_less(ctx, &parked.what.request))
-        {
-            self.answer_parked(ctx, parked.what);
+        let (end, now) = (ctx.log.end(), ctx.instant());
+        let waits_too_long = |parked: &Waiting<ParkedFetch>| parked.deadline > now + wait_of(ctx, &parked.what.request);
+        for parked in self.fetches.take_all(|parked| parked.what.offset < end || waits_too_long(parked)) {
+            match parked.what.offset < end {
+                true => self.answer_parked(ctx, parked.what),
+                false => self.park(ctx, parked.what),
+            }
         }
     }
 
@@ -206,6 +219,11 @@ impl Leader {
             replica.answered = Some((fetch.link, moment));
         }
     }
+}
+
+/// How long this fetch may wait for records, from now on.
+fn wait_of(ctx: &Context, request: &FetchRequest) -> Duration {
+    if knows_less(ctx, request) { request.max_wait.min(ctx.config.high_watermark_delay) } else { request.max_wait }
 }
 
 /// KIP-1166: whether the answer would raise the replica's high watermark.
