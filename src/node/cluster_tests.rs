@@ -26,6 +26,7 @@
 //! | `wait 500` | this many milliseconds pass |
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
 //! | `flip 3 FILE BYTE`, `cut 3 FILE LENGTH`, `remove 3 FILE` | damages a file of the partition |
+//! | `spoil 3 FILE SECTOR` | a start cannot read this sector until all of it is written |
 //! | `lower_point 3` | the node's recovery point is 0, as after an install that a kill has ended |
 //! | `connections 3` | the number of the node's attempts to connect to each port, since the last such command |
 //! | `trace 3` | shows the node's file operations from here on |
@@ -232,6 +233,7 @@ impl Stage {
             "connections" => writeln!(self.shown, "n{id} {}", self.network.take_attempts(id))?,
             "files" => writeln!(self.shown, "n{id} {}", directory.files())?,
             "flip" => directory.flip(file(args)?, args.next_pos().ok_or("which byte?")?.parse()?),
+            "spoil" => directory.spoil_sector(file(args)?, args.next_pos().ok_or("which sector?")?.parse()?),
             "cut" => directory.cut(file(args)?, args.next_pos().ok_or("which length?")?.parse()?),
             "remove" => directory.remove(file(args)?),
             "lower_point" => directory.replace(FileName::RecoveryPoint, b"0\n1\n__cluster_metadata 0 0\n"),

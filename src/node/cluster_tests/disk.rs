@@ -1,6 +1,6 @@
 //! The data directory of a node in a script, and the states in which a power loss can leave it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 
@@ -9,7 +9,7 @@ use crate::log::{
     Aside, CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Kept, Lack, Layout, MetaProperties, QuorumState,
     SnapshotSettings, file,
 };
-use crate::node::start::{self, Decision, Machine, ReadError, Refusal, StartSettings};
+use crate::node::start::{self, Decision, Machine, ReadError, Refusal, SECTOR_BYTES, StartSettings};
 use crate::prng::Prng;
 use crate::raft::VoterSet;
 use crate::record::VoterRecord;
@@ -26,6 +26,8 @@ pub(super) struct Directory {
     history: Vec<FileOp>,
     /// The first of them that was traced.
     traced: Option<usize>,
+    /// The bytes that a read fails at, until they are written.
+    unreadable: BTreeSet<(FileName, u64)>,
 }
 
 impl Directory {
@@ -36,7 +38,7 @@ impl Directory {
             directory_id: directory_id(node_id, 0),
         };
         let (disk, history) = (Disk::default(), Vec::new());
-        Directory { disk, settings, first_voters: Vec::new(), meta, history, traced: None }
+        Directory { disk, settings, first_voters: Vec::new(), meta, history, traced: None, unreadable: BTreeSet::new() }
     }
 
     /// Another disk with the same files.
@@ -76,6 +78,10 @@ impl Directory {
     /// Returns the line that shows the operation, during a trace. Indexes and temporary copies of text files are left out.
     pub(super) fn carry_out(&mut self, op: FileOp) -> Option<String> {
         self.disk.carry_out(&op);
+        if let FileOp::Write { file, at, bytes } = &op {
+            let end = at + bytes.iter().map(|part| part.len() as u64).sum::<u64>();
+            self.unreadable.retain(|byte| !((*file, *at)..(*file, end)).contains(byte));
+        }
         let line = match &op {
             FileOp::Write { file, .. } => format!("write {}", short(*file)),
             FileOp::Preallocate { file, .. } => format!("extend {}", short(*file)),
@@ -146,6 +152,10 @@ impl Directory {
         let byte = self.disk.files[self.disk.names[&file]].cache[at] ^ 1;
         self.carry_out(FileOp::Write { file, at: at as u64, bytes: vec![vec![byte].into()] });
         self.carry_out(FileOp::Sync { file });
+    }
+
+    pub(super) fn spoil_sector(&mut self, file: FileName, number: u64) {
+        self.unreadable.extend((number * SECTOR_BYTES..(number + 1) * SECTOR_BYTES).map(|at| (file, at)));
     }
 
     pub(super) fn cut(&mut self, file: FileName, length: u64) {
@@ -225,7 +235,11 @@ impl Directory {
 
 impl Machine for Directory {
     fn read(&mut self, range: FileRange) -> Result<Bytes, ReadError> {
-        Ok(self.disk.read(range))
+        let bytes = (range.file, range.at)..(range.file, range.at.saturating_add(range.length));
+        match self.unreadable.range(bytes).next() {
+            Some(_) => Err(ReadError { words: "Input/output error".to_owned(), is_damage: true }),
+            None => Ok(self.disk.read(range)),
+        }
     }
 
     fn has_file(&self, _: &str) -> bool {

@@ -13,7 +13,7 @@ use bytes::Bytes;
 
 use crate::ids::{Endpoint, Epoch, Offset};
 use crate::log::{
-    Cleanup, Cursor, EpochStart, FileName, FileOp, Gone, Hole, Lack, Patch, Snapshot, SnapshotId, Walked,
+    Cleanup, Cursor, EpochStart, FileName, FileOp, FileRange, Gone, Hole, Lack, Patch, Snapshot, SnapshotId, Walked,
 };
 use crate::node::repair::message::{CopyRequest, CopyResponse, Holding};
 use crate::node::repair::proof::{Reply, Wanted};
@@ -260,12 +260,10 @@ impl Mender {
             .unwrap_or_default()
     }
 
-    /// The size of the rest of the sector, if the disk cannot read it. Otherwise 0.
-    fn unreadable_bytes_at(&self, place: Cursor, machine: &mut impl Machine) -> u64 {
+    /// The bytes from this place to the end of its sector.
+    fn rest_of_sector(&self, place: Cursor) -> FileRange {
         let sector_end = place.at.next_multiple_of(SECTOR_BYTES).min(self.file_bytes(place.segment));
-        let rest_bytes = sector_end.saturating_sub(place.at);
-        let is_unreadable = rest_bytes > 0 && machine.read(place.range(rest_bytes)).is_err_and(|error| error.is_damage);
-        if is_unreadable { rest_bytes } else { 0 }
+        place.range(sector_end.saturating_sub(place.at))
     }
 
     fn is_at_valid_batch(&self, machine: &mut impl Machine) -> bool {
@@ -309,11 +307,18 @@ impl Mender {
             self.hole.mark_lost_end(&mut self.operations);
         }
         let file = FileName::Segment(place.segment);
-        // A sector stays unreadable until all of it is written.
         let (end, file_bytes) = (patch.end(), self.file_bytes(place.segment));
-        let rest_bytes = self.unreadable_bytes_at(end, machine);
-        if rest_bytes > 0 {
-            self.operations.push(FileOp::Write { file, at: end.at, bytes: vec![vec![0; rest_bytes as usize].into()] });
+        // A sector stays unreadable until all of it is written. A start reads it as zeros, so a batch that ends with zeros in it is valid.
+        let start_of_sector =
+            FileRange { file, at: place.at - place.at % SECTOR_BYTES, length: place.at % SECTOR_BYTES };
+        for range in
+            [start_of_sector, self.rest_of_sector(end)].into_iter().filter(|range| is_unreadable(*range, machine))
+        {
+            self.operations.push(FileOp::Write {
+                file,
+                at: range.at,
+                bytes: vec![vec![0; range.length as usize].into()],
+            });
         }
         Hole::write(&patch, file, &mut self.operations);
         self.hole.files.insert(file, file_bytes.max(end.at));
@@ -339,7 +344,7 @@ impl Mender {
         if end < self.hole.durable_end || has_next_batch || self.next_segment() == Some(end) {
             return false;
         }
-        if self.unreadable_bytes_at(patch.end(), machine) > 0 {
+        if is_unreadable(self.rest_of_sector(patch.end()), machine) {
             return true;
         }
         let own = self.own_bytes(patch.place, right.len(), machine);
@@ -527,6 +532,10 @@ impl Mender {
         Hole::remove(hole.segments().filter(|base| *base < start), out);
         self.next_start = Some(AtHole::default());
     }
+}
+
+fn is_unreadable(range: FileRange, machine: &mut impl Machine) -> bool {
+    range.length > 0 && machine.read(range).is_err_and(|error| error.is_damage)
 }
 
 /// Two wrong bytes within this distance belong to one stretch of damage.
