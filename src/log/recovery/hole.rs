@@ -166,7 +166,7 @@ impl Recovery {
             intact_end: self.survey.end,
             committed: self.snapshot_ends().fold(self.texts.committed.max(self.scan.start()), Offset::max),
             last_epoch: listed_epochs.last().map_or(self.survey.epoch, |last| last.epoch),
-            has_wrong_checkpoint: !self.fits_intact_batches(&listed_epochs),
+            has_wrong_checkpoint: self.survey.has_misplaced_start || !self.fits_intact_batches(&listed_epochs),
             conflict: doubts_previous.then(|| self.scan.end()),
             listed_epochs,
             witnesses,

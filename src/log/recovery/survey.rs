@@ -25,6 +25,10 @@ pub(super) struct Survey {
     pub after_holes: Vec<EpochStart>,
     /// For each epoch, the first two batches in a row that have it.
     pub pairs: Vec<[EpochStart; 2]>,
+    /// The offsets at which the epoch checkpoint lets an epoch follow another one.
+    listed_starts: Vec<Offset>,
+    /// Whether a batch of a producer has one of these offsets, although each epoch begins with a control batch.
+    pub has_misplaced_start: bool,
     last: Option<EpochStart>,
     /// The offset at which the scan has stopped. A batch there has a valid checksum, and a wrong offset or epoch.
     refused: Offset,
@@ -87,6 +91,9 @@ impl Survey {
         }
         let is_plausible = claimed >= self.end && claimed - self.end <= HOLE_RECORDS_MAX;
         let Some(base) = self.expected.or(is_plausible.then_some(claimed)) else { return };
+        if self.expected == Some(claimed) && !batch.is_control() {
+            self.has_misplaced_start |= self.listed_starts.iter().any(|start| (claimed..batch.end()).contains(start));
+        }
         self.end_before_claim = self.expected.is_none().then_some(self.end);
         let found = EpochStart { epoch, start: base };
         let before = self.last.replace(found);
@@ -120,7 +127,9 @@ impl Recovery {
             let length = self.files.get(&file).map_or(0, |length| length.saturating_sub(at));
             FileRange { file, at, length }
         };
+        let listed = self.texts.checkpoint.iter().flat_map(|checkpoint| checkpoint.entries().iter().skip(1));
         self.survey = Survey {
+            listed_starts: listed.map(|entry| entry.start).collect(),
             unread: segments.chain(snapshots).map(rest).rev().collect(),
             has_begun: true,
             expected: Some(self.scan.end()),

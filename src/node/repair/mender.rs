@@ -128,11 +128,11 @@ impl Mender {
             }
             (Reply::ProvesUncommitted(epoch), _) => self.on_uncommitted(epoch),
             // Nothing intact follows, so the cut destroys no copy.
-            (Reply::HasUnprovenBatch, _) if self.is_at_lost_end() => self.next_start = Some(AtHole::Cut),
+            (Reply::HasUnprovenBatch, _) if self.is_at_lost_end() => self.cut_at_hole(),
             (Reply::Lacks, peer)
                 if self.is_at_lost_end() && peer.as_ref().is_none_or(|it| it.last_epoch > self.hole.last_epoch) =>
             {
-                self.next_start = Some(AtHole::Cut);
+                self.cut_at_hole();
             }
             (Reply::Lacks, _) => self.is_lacked = true,
             (Reply::HasSameBytes | Reply::HasUnprovenBatch | Reply::Contradicts, _) => {}
@@ -154,11 +154,11 @@ impl Mender {
         if beginnings.is_empty() {
             let has_nothing = self.hole.cursor.offset == self.hole.start;
             if has_leader_cleaned && (self.cleanup == Cleanup::Delete || has_nothing) {
-                self.next_start = Some(AtHole::Cut);
+                self.cut_at_hole();
             } else if let Task::Rebuild(place) = self.task {
                 self.rebuild_from_own(place, machine);
             } else if is_lacked && self.has_end_vanished(machine) {
-                self.next_start = Some(AtHole::Cut);
+                self.cut_at_hole();
             }
             return None;
         }
@@ -366,6 +366,13 @@ impl Mender {
         self.next_start = Some(AtHole::default());
     }
 
+    /// The cut also shortens the epoch checkpoint. After a crash, that file would name an earlier epoch for the lost batches, and a
+    /// peer could seem to prove them uncommitted. So the loss is recorded first.
+    fn cut_at_hole(&mut self) {
+        self.hole.mark_lost_end(&mut self.operations);
+        self.next_start = Some(AtHole::Cut);
+    }
+
     /// The next recovery takes the epochs from the batches.
     fn remove_checkpoint(&mut self) {
         self.operations.push(FileOp::Remove { file: FileName::LeaderEpochCheckpoint });
@@ -393,7 +400,7 @@ impl Mender {
         match point {
             Some(point) => self.hole.give_up_from(offset.min(point), epoch, &mut self.operations),
             None if matches!(self.task, Task::Rebuild(_)) => self.hole.mark_lost_end(&mut self.operations),
-            None => self.next_start = Some(AtHole::Cut),
+            None => self.cut_at_hole(),
         }
         if let Task::Rebuild(cursor) = self.task {
             self.finish_rebuilt(cursor.segment);
