@@ -152,7 +152,7 @@ fn timeline_of_keys() -> Result<(), Failed> {
 /// The waivers let the run go on after a wrong answer. Only the run's end judges that answer.
 fn timeline_of_log() -> Result<(), Failed> {
     let waived = "acked_writes_survive,answers_are_right,clients_are_answered,tail_reads_linearizable";
-    timeline_of_run("log", &["standard", "--seed", "3", "--plant", "acks_when_flushed", "--waive", waived])
+    timeline_of_run("log", &["standard", "--seed", "2", "--plant", "acks_when_flushed", "--waive", waived])
 }
 
 fn timeline_of_run(what: &str, words: &[&str]) -> Result<(), Failed> {
