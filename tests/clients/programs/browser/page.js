@@ -212,7 +212,8 @@ async function conflict(file, folder) {
 }
 
 async function faults(file, folder) {
-  const { context, complaints, close } = await open(folder, 'light')
+  // In a wider window, the font decides whether all bars fit, and so whether the page opens on a part of the history.
+  const { context, complaints, close } = await open(folder, 'light', { viewport: { width: 1300, height: 1000 } })
   const page = await visit(context, pathToFileURL(file).href)
   const shows = async (lanes, labels) => {
     const shown = (await texts(page)).map(({ text }) => text)
