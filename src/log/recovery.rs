@@ -481,6 +481,7 @@ impl Recovery {
         if range.is_some() || self.disputes_checkpoint() {
             return Ok(range);
         }
+        self.judge_disputed_batch();
         self.judge_damage_without_point();
         self.note_voters();
         if self.begins_survey() {

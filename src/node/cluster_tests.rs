@@ -27,7 +27,7 @@
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
 //! | `flip 3 FILE BYTE`, `cut 3 FILE LENGTH`, `remove 3 FILE` | damages a file of the partition |
 //! | `spoil 3 FILE SECTOR` | a start cannot read this sector until all of it is written |
-//! | `lower_point 3` | the node's recovery point is 0, as after an install that a kill has ended |
+//! | `lower_point 3`, `lower_point 3 6` | the node's recovery point is 0, as after an install that a kill has ended; or this offset |
 //! | `connections 3` | the number of the node's attempts to connect to each port, since the last such command |
 //! | `trace 3` | shows the node's file operations from here on |
 //! | `crashes 3` | ends the trace, and shows every log that recovery makes of a power loss within it |
@@ -236,7 +236,10 @@ impl Stage {
             "spoil" => directory.spoil_sector(file(args)?, args.next_pos().ok_or("which sector?")?.parse()?),
             "cut" => directory.cut(file(args)?, args.next_pos().ok_or("which length?")?.parse()?),
             "remove" => directory.remove(file(args)?),
-            "lower_point" => directory.replace(FileName::RecoveryPoint, b"0\n1\n__cluster_metadata 0 0\n"),
+            "lower_point" => {
+                let text = format!("0\n1\n__cluster_metadata 0 {}\n", args.next_pos().unwrap_or("0"));
+                directory.replace(FileName::RecoveryPoint, text.as_bytes());
+            }
             "trace" => directory.begin_trace(),
             "crashes" => self.shown += &directory.crashes(&settings),
             "kills" => self.shown += &directory.kills(&settings),

@@ -4,10 +4,14 @@
 //! record and nowhere else. One damaged epoch field breaks that rule, unless its batch is the only one of its epoch. The checkpoint
 //! must confirm such an epoch, and must not name a later one for the batch that no other batch has. A snapshot that ends at the
 //! start of the log counts as the batch before the first one.
+//!
+//! No power loss leaves such a contradiction, because the checkpoint is durable before the batch is written. So a contradiction that
+//! stays is damage, also above the recovery point.
 
 use std::ops::Range;
 
 use crate::ids::Offset;
+use crate::log::recovery::loss::Synced;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Cut, Recovery};
 use crate::log::{EpochIndex, EpochStart, FileName, SnapshotId};
@@ -105,6 +109,21 @@ impl Recovery {
             decided @ Dispute::Decided { .. } => self.dispute = decided,
         }
         false
+    }
+
+    /// Counts a disputed batch as durable, because the node may have acknowledged it just before its last raise of the recovery point.
+    pub(super) fn judge_disputed_batch(&mut self) {
+        // An install writes the recovery point 0, and gives up all batches.
+        let point = self.texts.synced.point().filter(|point| *point > Offset::ZERO);
+        if let Some(point) = point.filter(|_| self.has_disputed_batch()) {
+            self.texts.synced = Synced::Below(point.max(self.scan.end() + 1));
+        }
+    }
+
+    /// Whether the log ends before a batch that contradicts the checkpoint, and nothing shows which of the two is damaged.
+    pub(super) fn has_disputed_batch(&self) -> bool {
+        let is_decided = matches!(self.dispute, Dispute::Decided { .. });
+        is_decided && self.texts.checkpoint.is_some() && self.scan.epoch_conflict().is_some()
     }
 
     /// Whether the log would reach the recovery point without the checkpoint.

@@ -44,6 +44,8 @@ pub struct Hole {
     pub(crate) listed_epochs: EpochIndex,
     /// Whether that file contradicts intact batches.
     pub(crate) has_wrong_checkpoint: bool,
+    /// Whether the batch at the hole is valid, except that this file has another epoch for it.
+    pub(crate) is_disputed: bool,
     /// The offset of a batch whose epoch is below that of the batch before. Either one may be damaged.
     pub(crate) conflict: Option<Offset>,
     /// Offsets behind the cursor whose epochs are known without that file, in ascending order.
@@ -167,6 +169,7 @@ impl Recovery {
             committed: self.snapshot_ends().fold(self.texts.committed.max(self.scan.start()), Offset::max),
             last_epoch: listed_epochs.last().map_or(self.survey.epoch, |last| last.epoch),
             has_wrong_checkpoint: self.survey.has_misplaced_start || !self.fits_intact_batches(&listed_epochs),
+            is_disputed: self.has_disputed_batch(),
             conflict: doubts_previous.then(|| self.scan.end()),
             listed_epochs,
             witnesses,

@@ -404,6 +404,11 @@ impl Mender {
         }
         if let Task::Rebuild(cursor) = self.task {
             self.finish_rebuilt(cursor.segment);
+        } else if self.hole.is_disputed && point.is_some() {
+            // Recovery takes no disputed batch for a torn write.
+            let Cursor { segment, at, .. } = self.hole.cursor;
+            let file = FileName::Segment(segment);
+            self.operations.extend([FileOp::Truncate { file, length: at }, FileOp::Sync { file }]);
         }
     }
 }
