@@ -218,6 +218,10 @@ plants! {
     EmptyDirectoryBeginsQuorum "empty_directory_begins_quorum": "a node that is its own only bootstrap server leads alone after the loss of its disk",
     LeaderServesOtherLog "leader_serves_other_log": "a leader serves a replica whose log began in another quorum, if offset and epoch fit",
     LogsHaveNoId "logs_have_no_id": "a node takes every node with its cluster.id for one of its own quorum",
+    // Slow failovers. Kafka has all three.
+    RefusedPreVoteNotRepeated "refused_pre_vote_not_repeated": "a voter does not ask a rival again that has refused its pre-vote, and has timed out since",
+    LongerLogWaitsForLeader "longer_log_waits_for_leader": "a voter that has lost its pre-vote waits for its dead leader again, and refuses all shorter logs meanwhile",
+    RivalsSplitVotes "rivals_split_votes": "two voters that grant each other's pre-votes both start an election",
 }
 
 impl Plant {

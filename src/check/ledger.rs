@@ -137,6 +137,8 @@ pub struct State {
     /// The end that the node believes durable.
     pub flushed: Offset,
     pub log_end: Offset,
+    /// The epoch of its last record.
+    pub last_epoch: Epoch,
 }
 
 impl Ledger {
@@ -474,6 +476,7 @@ impl State {
             log_start: view.log_start,
             flushed: view.flushed,
             log_end: view.log_end,
+            last_epoch: view.last_epoch,
         }
     }
 

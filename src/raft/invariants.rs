@@ -9,7 +9,7 @@ use crate::log::DiskSeq;
 use crate::raft::calls::{Calls, SentRequest};
 use crate::raft::context::{Context, Election, next_epoch};
 use crate::raft::role::Role;
-use crate::raft::role::campaign::Tally;
+use crate::raft::role::prospective::Prospective;
 use crate::raft::step::Effect;
 use crate::time::Instant;
 
@@ -110,7 +110,7 @@ fn check_timers(role: &Role, ctx: &Context) {
             !ctx.may_campaign() || runs(follower.fetch_deadline, most)
         }
         Role::Prospective(prospective) => {
-            ctx.may_campaign() && runs(prospective.election_deadline, election_max) && is_open(&prospective.tally, ctx)
+            ctx.may_campaign() && runs(prospective.election_deadline, election_max) && is_open(prospective, ctx)
         }
         Role::Candidate(candidate) => {
             let is_asking = ctx.may_campaign() && ctx.gate.is_open();
@@ -122,9 +122,9 @@ fn check_timers(role: &Role, ctx: &Context) {
     assert!(is_sound, "a {} with a wrong election timer", role.kind().name());
 }
 
-/// Whether the election is undecided, or was won when no later epoch was possible.
-fn is_open(tally: &Tally, ctx: &Context) -> bool {
-    !tally.is_lost() && (!tally.is_won() || next_epoch(ctx.election.epoch).is_none())
+/// Whether the pre-vote is undecided, or was won while a rival goes first or no later epoch is possible.
+fn is_open(Prospective { tally, yields, .. }: &Prospective, ctx: &Context) -> bool {
+    !tally.is_lost() && (!tally.is_won() || *yields || next_epoch(ctx.election.epoch).is_none())
 }
 
 /// The value before the first disk operation of an incarnation.

@@ -100,6 +100,7 @@
 //! | R27: a node repairs a damaged batch in place from any peer, and rebuilds the files that follow from its records | `verification.rs`; `node/repair/` |
 //! | R28: two logs that began apart are never taken for one | `identity.rs` |
 //! | R29: a follower truncates no record that it has stored as committed, and stops instead | `role/follower.rs`, `recovery_point.rs` |
+//! | R30: voters that have lost their leader take turns, and the best log goes first | `role/turns.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -132,6 +133,10 @@
 //!   campaigning.
 //! - In Java, followers refuse the pre-vote of a successor, because the leader that resigned has answered them. So the
 //!   best successor often loses. Here a follower that knows of the resignation grants it.
+//! - In Java, two followers of a dead leader can refuse each other's pre-votes, and then wait for that leader for another fetch
+//!   timeout. Here the one with the longer log asks again as soon as the other one asks (R30).
+//! - In Java, two voters that grant each other's pre-votes both start an election, and split the votes. Here the one with the shorter
+//!   log, or else the higher id, waits for its election timeout (R30).
 //! - In Java, the last node of a quorum to stop waits until its deadline. Here it stops when it notices that no other node
 //!   can be elected. That takes about two election timeouts at most if the other processes have ended, and longer if their
 //!   machines do not answer. A voter that has not led and knows no leader does not wait either, for example when a whole

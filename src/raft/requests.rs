@@ -12,8 +12,8 @@ use crate::raft::message::{
     BeginQuorumEpochRequest, ChangeError, EndQuorumEpochRequest, FetchRequest, FetchSnapshotRequest, ResponseBody,
     SnapshotChunk, VoteRequest, VoterChange,
 };
-use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
+use crate::raft::role::{Role, turns};
 use crate::raft::step::Effect;
 use crate::raft::{
     Conflict, ErrorCode, LinkId, Note, Replica, Request, Response, Ticket, TicketResponse, VoterSet, identity,
@@ -99,8 +99,12 @@ impl Replica {
         let granted = would_grant(&self.role, &self.ctx, &request, candidate);
         if !granted {
             self.ctx.note(Note::VoteRefused { epoch, candidate: candidate.id, pre_vote: request.pre_vote });
-        } else if !request.pre_vote {
-            transition::apply(&mut self.role, &mut self.ctx, Transition::Voted { candidate });
+        }
+        match (request.pre_vote, granted) {
+            (true, true) => turns::on_granted(&mut self.role, &self.ctx, candidate, &request),
+            (true, false) => turns::on_refused(&mut self.role, &self.ctx, candidate, &request),
+            (false, true) => transition::apply(&mut self.role, &mut self.ctx, Transition::Voted { candidate }),
+            (false, false) => {}
         }
         (ErrorCode::None, granted)
     }
@@ -166,6 +170,9 @@ impl Replica {
         {
             let back = prospective.back(&self.ctx);
             transition::apply(&mut self.role, &mut self.ctx, back);
+        }
+        if let Role::Follower(follower) = &mut self.role {
+            follower.has_given_up = false;
         }
     }
 

@@ -4,6 +4,7 @@
 //! |---|---|---|---|
 //! | follower, unattached | Fetch, or FetchSnapshot during a download | any node | the role ends |
 //! | prospective, candidate | Vote | every voter | that voter has answered, or the election is lost |
+//! | prospective | Vote, again | a voter that has refused, and asks for pre-votes with a shorter log (R30) | that voter has answered again |
 //! | leader | BeginQuorumEpoch | every voter that has not fetched for half a fetch timeout | it fetches again |
 //! | resigned | EndQuorumEpoch | every voter | that voter has answered |
 //!
@@ -16,6 +17,7 @@
 //!
 //! Source: Kafka's `RequestManager`, and the `poll` of each state in `KafkaRaftClient`.
 
+use std::cmp::Ordering;
 use std::time::Duration;
 
 use litemap::LiteMap;
@@ -23,6 +25,7 @@ use litemap::LiteMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::step::{NEVER, Outbound, StepInput};
+use crate::check::timing::rivals::Rival;
 use crate::check::{
     BuiltIn, Description, Evidence, Interests, Mirror, NodeSettings, NodeTime, State, Subject, Violation, of_node,
 };
@@ -50,6 +53,8 @@ struct Requests {
     /// The longest wait before a request is repeated.
     pause: Duration,
     is_stopping: bool,
+    /// The sender of the current step's pre-vote.
+    rival: Option<Rival>,
 }
 
 /// The next request to a peer.
@@ -99,6 +104,9 @@ impl BuiltIn for RequestsAreTimely {
             (ObservedEvent::Noted(&Note::Became { role, .. }), _) => {
                 self.roles += 1;
                 requests.begin_role(mirror, node, role);
+            }
+            (ObservedEvent::Noted(Note::VoteRefused { .. }), Some(state)) if state.role == RoleKind::Prospective => {
+                requests.on_refusal(&mirror.time)
             }
             (ObservedEvent::Outbound { connection, what }, _) => requests.on_outbound(&mirror.time, connection, what),
             (ObservedEvent::Stepped { .. }, Some(state)) if state.role == RoleKind::Leader => {
@@ -173,6 +181,7 @@ impl Requests {
 
     fn on_input(&mut self, mirror: &Mirror, state: &State, input: StepInput<'_>) {
         let now = mirror.time.now.monotonic;
+        self.rival = None;
         match input {
             StepInput::Shutdown { .. } => self.is_stopping = true,
             StepInput::Closed { connection } => self.end_wait(connection, now),
@@ -183,12 +192,22 @@ impl Requests {
             StepInput::PeerRequest { request: Request::Fetch(fetch), .. } if fetch.epoch == state.epoch => {
                 self.on_fetch(mirror, state, fetch.replica);
             }
+            StepInput::PeerRequest { request, .. } => self.rival = Rival::of(mirror, request),
             // A FetchSnapshot counts as a fetch, for the follower and for the leader.
             StepInput::PeerFetchSnapshotResponse { connection, .. } => self.end_wait(connection, now),
             StepInput::PeerFetchSnapshot { request, .. } if request.epoch == state.epoch => {
                 self.on_fetch(mirror, state, request.replica);
             }
             _ => {}
+        }
+    }
+
+    /// The node refuses a pre-vote. A rival with a shorter log would grant the pre-vote that it has refused earlier.
+    fn on_refusal(&mut self, time: &NodeTime) {
+        let behind = self.rival.filter(|rival| rival.log == Ordering::Less);
+        let owed = behind.and_then(|rival| self.owed_to(Some(rival.id.0 as usize)));
+        if let Some(owed) = owed.filter(|owed| owed.has_refused_vote) {
+            *owed = Owed { voter: owed.voter, pause_from: time.now.monotonic, ..Owed::default() };
         }
     }
 

@@ -15,6 +15,8 @@
 //! when it hears from it, unless that leader has resigned. A node that is asked to stop waits only if it has led, and only until
 //! the deadline.
 //!
+//! Rivals change two of these timers: see [`turns`].
+//!
 //! FetchSnapshot counts as a fetch for both sides. While a voter installs a snapshot it does not campaign, and afterwards its timer
 //! begins anew (R17).
 //!
@@ -23,6 +25,8 @@
 //!
 //! Source: Kafka's `QuorumState`; KIP-595 (the waits of successors); KIP-996 (check-quorum and pre-votes).
 
+mod turns;
+
 use std::time::Duration;
 
 use litemap::LiteMap;
@@ -30,6 +34,7 @@ use litemap::LiteMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::step::{NEVER, Outbound, StepInput};
+use crate::check::timing::timers_are_kept::turns::Turns;
 use crate::check::{
     BuiltIn, Description, Evidence, Interests, Mirror, NodeSettings, NodeTime, Subject, Violation, of_node,
 };
@@ -70,6 +75,7 @@ struct Timers {
     /// When the node must begin to close its log, once it is asked to stop.
     stop_by: Option<Instant>,
     step: CurrentStep,
+    turns: Turns,
 }
 
 /// The effect of the current step's input on the timers.
@@ -101,7 +107,8 @@ impl BuiltIn for TimersAreKept {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT_NOTED | Interests::VOTERS
+        let of_steps = Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT_NOTED;
+        of_steps | Interests::VOTERS | Interests::ELECTION_MESSAGE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
@@ -127,6 +134,10 @@ impl BuiltIn for TimersAreKept {
             }
             ObservedEvent::Outbound { connection, what } => {
                 timers.on_outbound(connection, what);
+                Ok(())
+            }
+            ObservedEvent::Answered { request, response } => {
+                timers.turns.on_answered(node, request, response);
                 Ok(())
             }
             ObservedEvent::Stepped { .. } if matches!(timers.role, Some((RoleKind::Leader, _))) => {
@@ -174,6 +185,9 @@ impl Timers {
                 }
                 RoleKind::Leader => "the time in which a majority of the voters had to fetch",
                 RoleKind::Follower if self.is_leader_gone => "its turn to succeed the leader that has resigned",
+                RoleKind::Follower if self.turns.is_due => {
+                    "it refused a shorter log, although it had given up its leader"
+                }
                 RoleKind::Follower => "its fetch timeout",
                 // The request of the last step has ended the role.
                 RoleKind::Prospective if self.latest == self.step.at => {
@@ -184,6 +198,7 @@ impl Timers {
             return Err(Kind::RoleEndsLate { role, epoch, late, reason });
         }
         self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
+        self.turns.on_input(mirror, input);
         self.on_input(mirror, node, (role, epoch), input);
         Ok(())
     }
@@ -280,6 +295,7 @@ impl Timers {
             (_, RoleKind::Leader) => self.count_anew(mirror, node),
             _ => {}
         }
+        self.begin_turns(mirror, before, (role, epoch));
         self.is_leader_gone &= role == RoleKind::Prospective;
         self.fetching_on = None;
         self.step.answered_on = None;
@@ -299,6 +315,9 @@ impl Timers {
             // A lone voter campaigns as soon as it starts.
             _ if self.stop_by.is_some() || mirror.voters().len() == 1 && role == RoleKind::Prospective => return None,
             (_, RoleKind::Prospective) => self.earliest,
+            (RoleKind::Prospective, RoleKind::Candidate) if self.turns.must_yield() && !self.is_leader_gone => {
+                self.earliest
+            }
             (RoleKind::Prospective, RoleKind::Follower | RoleKind::Unattached)
                 if is_same_epoch && self.step.must_keep_pre_vote =>
             {
@@ -320,6 +339,7 @@ impl Timers {
             // The candidate gets time to win. A voter that may vote again gets its first timer.
             (Some(RoleKind::Unattached | RoleKind::Prospective), Note::Voted { .. })
             | (Some(RoleKind::Unattached), Note::Recovered | Note::NewVoter) => self.restart_election_timer(time),
+            (Some(RoleKind::Follower), Note::VoteRefused { .. }) => self.on_refusal(time),
             (_, Note::StaleAnswer | Note::Contradiction { .. }) => self.discount_answer(),
             _ => {}
         }

@@ -44,6 +44,12 @@ impl Tally {
         }
     }
 
+    /// Counts a voter that has refused as one that has not answered. Returns whether it had refused.
+    pub fn forget_refusal(&mut self, voter: ReplicaId) -> bool {
+        let refusal = self.votes.iter_mut().find(|entry| **entry == (voter, Some(Ballot::Rejected)));
+        refusal.and_then(|(_, vote)| vote.take()).is_some()
+    }
+
     /// Whether this is a voter that has not answered.
     pub fn awaits(&self, voter: ReplicaId) -> bool {
         self.votes.contains(&(voter, None))

@@ -21,6 +21,8 @@ pub(in crate::raft) struct Follower {
     /// Whether this leader has answered a fetch since the replica became its follower. If so, no pre-vote is granted.
     /// (KIP-996.)
     pub has_fetched: bool,
+    /// Whether the replica has returned from a pre-vote, and has not heard from this leader since (R30).
+    pub has_given_up: bool,
     /// Whether this log has had all committed records at least once under this leader. Under load, it may be a little
     /// behind again.
     pub is_caught_up: bool,
@@ -101,6 +103,7 @@ impl Follower {
 
     /// Gives the leader another fetch timeout, unless it has resigned.
     pub fn restart_timer(&mut self, ctx: &Context) {
+        self.has_given_up = false;
         if !self.leader_resigned {
             self.fetch_deadline = ctx.instant() + ctx.fetch_timeout();
         }

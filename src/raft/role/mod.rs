@@ -12,6 +12,7 @@ pub(super) mod next;
 pub(super) mod prospective;
 pub(super) mod resigned;
 pub(super) mod search;
+pub(super) mod turns;
 pub(super) mod unattached;
 
 use crate::raft::role::candidate::Candidate;

@@ -2,6 +2,7 @@
 //!
 //! Becoming prospective writes nothing to the disk: the epoch, the vote and the known leader stay.
 
+use crate::ids::ReplicaId;
 use crate::plant::Plant;
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::role::campaign::{self, Poll, Tally};
@@ -18,6 +19,10 @@ pub(in crate::raft) struct Prospective {
     /// Whether the known leader has said that it resigned. Its earlier BeginQuorumEpoch may arrive later, and then it must not end
     /// the campaign of a successor.
     pub leader_resigned: bool,
+    /// The voters whose refusal is outdated, because they have given up the leader since (R30).
+    pub to_ask_again: Vec<ReplicaId>,
+    /// Whether another voter starts its election first (R30).
+    pub yields: bool,
 }
 
 impl Prospective {
@@ -27,12 +32,15 @@ impl Prospective {
         if !ctx.may_campaign() {
             return Next::Become(self.back(ctx));
         }
-        // The replica would win an election, so it starts one, if a later epoch is possible.
+        self.to_ask_again.retain(|&voter| !self.tally.forget_refusal(voter));
+        let is_over = self.election_deadline <= ctx.instant();
+        // The replica would win an election, so it starts one in its turn, if a later epoch is possible.
         let is_won = self.tally.is_won() || ctx.plants().contains(Plant::PreVoteSkipped);
-        if is_won && next_epoch(ctx.election.epoch).is_some() {
+        let has_turn = !self.yields || is_over;
+        if is_won && has_turn && next_epoch(ctx.election.epoch).is_some() {
             return Next::Become(Transition::Candidate);
         }
-        if self.tally.is_lost() || self.election_deadline <= ctx.instant() {
+        if self.tally.is_lost() || is_over {
             return Next::Become(self.back(ctx));
         }
         campaign::ask_for_votes(ctx, &self.tally, Poll::PreVote);
