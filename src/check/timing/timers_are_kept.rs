@@ -295,7 +295,7 @@ impl Timers {
             (_, RoleKind::Leader) => self.count_anew(mirror, node),
             _ => {}
         }
-        self.begin_turns(mirror, before, (role, epoch));
+        self.begin_turns(before, role, epoch);
         self.is_leader_gone &= role == RoleKind::Prospective;
         self.fetching_on = None;
         self.step.answered_on = None;

@@ -27,6 +27,8 @@ pub(super) struct Turns {
     /// Whether the node has granted the pre-vote of a rival that goes first.
     yields: bool,
     input: Input,
+    /// Whether the node knew a leader before the current step.
+    knew_leader: bool,
 }
 
 /// The input of the current step.
@@ -49,6 +51,7 @@ impl Turns {
             StepInput::PeerResponse { response, .. } if is_granted(response) => Input::GrantedVote,
             _ => Input::Other,
         };
+        self.knew_leader = mirror.state.is_some_and(|state| state.leader.is_some());
         self.has_leader_called |= self.input == Input::CallOfLeader;
     }
 
@@ -68,10 +71,9 @@ impl Turns {
 
 impl Timers {
     /// A new role begins, whose timer is set.
-    pub(super) fn begin_turns(&mut self, mirror: &Mirror, before: Option<(RoleKind, Epoch)>, role: (RoleKind, Epoch)) {
-        let (role, epoch) = role;
-        let knew_leader = mirror.state.is_some_and(|state| state.leader.is_some());
-        let has_returned = role == RoleKind::Follower && before == Some((RoleKind::Prospective, epoch)) && knew_leader;
+    pub(super) fn begin_turns(&mut self, before: Option<(RoleKind, Epoch)>, role: RoleKind, epoch: Epoch) {
+        let ends_pre_vote = role == RoleKind::Follower && before == Some((RoleKind::Prospective, epoch));
+        let has_returned = ends_pre_vote && self.turns.knew_leader;
         self.turns = Turns {
             returned_until: has_returned.then_some(self.earliest),
             has_leader_called: self.turns.input == Input::CallOfLeader,
