@@ -27,6 +27,8 @@ pub struct SnapshotSettings {
     pub chunk_bytes: usize,
     /// The most bytes of a state in one record of a snapshot, 256 KiB.
     pub piece_bytes: usize,
+    /// A smaller snapshot is padded to this size, so that a test can have a large state; 0. (`kraftbed.snapshot.min.bytes`.)
+    pub file_bytes_min: usize,
     /// Recovery reads this many bytes of a segment at a time, 1 MiB. So does the verification of a running node.
     pub verify_bytes: usize,
     /// The pause before each read of that verification, 250 ms.
@@ -73,6 +75,7 @@ impl Default for SnapshotSettings {
             retention: Some(Duration::from_secs(7 * 24 * 3600)),
             chunk_bytes: 1 << 20,
             piece_bytes: PIECE_BYTES,
+            file_bytes_min: 0,
             verify_bytes: 1 << 20,
             verify_pause: Duration::from_millis(250),
             verify_round_pause: Duration::from_secs(3600),

@@ -18,12 +18,15 @@
 //!  control batch   SNAPSHOT_FOOTER
 //! ```
 //!
+//! A test can ask for larger files. Records of *padding* then precede the footer. Their bytes are in their keys, and their values are
+//! empty pieces of section 3, so every release reads the same state from them.
+//!
 //! Numbers are big-endian. Two snapshots with one id have the same state, but may differ in their bytes.
 
 use bytes::{Buf, BufMut, Bytes};
 
 use crate::ids::{Epoch, Offset};
-use crate::log::{ProducerTable, SnapshotId, Writer};
+use crate::log::{ProducerTable, SnapshotId, SnapshotSettings, Writer};
 use crate::plant::{Plant, Plants};
 use crate::record::batch::seal_again;
 use crate::record::{BatchBuilder, Batches, ControlRecord, DecodeError, RecordBatch, VoterRecord};
@@ -127,19 +130,30 @@ impl Snapshot {
     /// The bytes of the file. A record has at most `piece_bytes` of a section.
     #[doc(hidden)]
     pub fn encode(&self, piece_bytes: usize) -> Bytes {
+        self.encode_padded(&SnapshotSettings { piece_bytes, ..SnapshotSettings::default() })
+    }
+
+    /// The bytes of the file, with padding up to the least size of these settings.
+    pub(crate) fn encode_padded(&self, settings: &SnapshotSettings) -> Bytes {
+        let &SnapshotSettings { piece_bytes, file_bytes_min, .. } = settings;
         let control =
             |base, records: &[ControlRecord]| BatchBuilder::control(base, self.id.epoch, self.written, records);
         let header = ControlRecord::SnapshotHeader { last_contained: self.written };
         let first = control(Offset::ZERO, &[&[header], &self.controls[..]].concat());
-        let (mut file, mut next) = (Vec::with_capacity(FILE_BYTES_USUAL), first.end());
+        let (mut file, mut next) = (Vec::with_capacity(file_bytes_min + FILE_BYTES_USUAL), first.end());
         first.copy_to(&mut file);
-        self.each_value(piece_bytes, &mut |value| {
+        let mut append = |file: &mut Vec<u8>, key: Option<&[u8]>, value: &[u8]| {
             let mut builder = BatchBuilder::new(self.written);
-            builder.push(None, Some(value));
+            builder.push(key, Some(value));
             let batch = builder.build_at(next, self.id.epoch);
-            batch.copy_to(&mut file);
+            batch.copy_to(file);
             next = batch.end();
-        });
+        };
+        self.each_value(piece_bytes, &mut |value| append(&mut file, None, value));
+        while file.len() < file_bytes_min {
+            let padding = vec![PADDING; PIECE_BYTES.min(file_bytes_min - file.len())];
+            append(&mut file, Some(&padding), &[MACHINE_SECTION]);
+        }
         control(next, &[ControlRecord::SnapshotFooter]).copy_to(&mut file);
         file.shrink_to_fit();
         file.into()
@@ -235,6 +249,10 @@ pub(crate) const FORMAT_VERSION: &str = "snapshot format version";
 
 const MARK: &[u8] = b"kraftbed";
 const VERSION: u16 = 1;
+const MACHINE_SECTION: u8 = 3;
+
+/// Not zero, so that a lost sector breaks a checksum.
+const PADDING: u8 = b'.';
 
 /// The first size of the buffers in which a snapshot is encoded.
 const FILE_BYTES_USUAL: usize = 1000;

@@ -366,6 +366,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
     let settings = optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?;
     let own_settings = |node: Node<'_>| NodeSettings::read(reader, &node, &settings, voters + observers);
+    let snapshot_keys = |settings: Object<'_>| SnapshotKeys::read(reader, &settings, voters + observers);
     let given_outage_threshold = read_threshold(reader, &object)?;
     let mut plan = Plan {
         name: String::new(),
@@ -378,7 +379,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         cores: optional(&object, "core", BTreeMap::new(), |node| read_cores(reader, node, voters + observers))?,
         node_settings: object.get("node_settings").map(own_settings).transpose()?.unwrap_or_default(),
         settings,
-        snapshots: section("settings")?.map(|it| SnapshotKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
+        snapshots: section("settings")?.map(snapshot_keys).transpose()?.unwrap_or_default(),
         quorum: QuorumKeys::read(reader, &object)?,
         upgrade: None,
         workload,

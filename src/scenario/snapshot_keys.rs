@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::scenario::draw::Draws;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::reader::{DAY, Object, Reader};
@@ -18,6 +19,8 @@ pub struct SnapshotKeys {
     pub retention_bytes: u64,
     pub retention: Duration,
     pub chunk_bytes: u64,
+    /// The size to which a node pads its snapshots.
+    pub state_bytes: u64,
 }
 
 impl Default for SnapshotKeys {
@@ -30,6 +33,7 @@ impl Default for SnapshotKeys {
             retention_bytes: 100 << 20,
             retention: Duration::from_nanos(WEEK),
             chunk_bytes: 1 << 20,
+            state_bytes: 0,
         }
     }
 }
@@ -41,7 +45,8 @@ impl SnapshotKeys {
         SnapshotKeys { cleans: self.cleans, snapshot_bytes, ..SnapshotKeys::default() }
     }
 
-    pub(super) fn read(reader: &Reader<'_>, settings: &Object<'_>) -> Result<SnapshotKeys, ScenarioError> {
+    /// Reads the keys for a cluster of so many nodes.
+    pub(super) fn read(reader: &Reader<'_>, settings: &Object<'_>, nodes: u32) -> Result<SnapshotKeys, ScenarioError> {
         let usual = SnapshotKeys::default();
         let size = |name, least, usual| settings.get(name).map_or(Ok(usual), |node| reader.size(&node, least, 1 << 30));
         let time = |name, usual| settings.get(name).map_or(Ok(usual), |node| reader.duration(&node, 1_000_000, WEEK));
@@ -51,7 +56,8 @@ impl SnapshotKeys {
             snapshot_interval: time("snapshot_interval", usual.snapshot_interval)?,
             retention_bytes: size("retention_bytes", 0, usual.retention_bytes)?,
             retention: time("retention", usual.retention)?,
-            chunk_bytes: size("snapshot_chunk_bytes", 64, usual.chunk_bytes)?,
+            chunk_bytes: read_chunk_bytes(reader, settings)?,
+            state_bytes: read_state_bytes(reader, settings, nodes)?,
         })
     }
 
@@ -94,11 +100,12 @@ impl SnapshotKeys {
             SnapshotKeys { retention: usual.retention, ..*self },
             SnapshotKeys { retention_bytes: usual.retention_bytes, ..*self },
             SnapshotKeys { chunk_bytes: usual.chunk_bytes, ..*self },
+            SnapshotKeys { state_bytes: usual.state_bytes, ..*self },
         ];
         all.into_iter().filter(|other| other != self).collect()
     }
 
-    fn values(&self) -> [Value; 6] {
+    fn values(&self) -> [Value; 7] {
         [
             Value::text(CLEANUP[usize::from(self.cleans)]),
             Value::number(self.snapshot_bytes.unwrap_or(0)),
@@ -106,15 +113,52 @@ impl SnapshotKeys {
             Value::number(self.retention_bytes),
             Value::text(show_duration(self.retention)),
             Value::number(self.chunk_bytes),
+            Value::number(self.state_bytes),
         ]
     }
 }
 
+fn read_chunk_bytes(reader: &Reader<'_>, settings: &Object<'_>) -> Result<u64, ScenarioError> {
+    let usual = SnapshotKeys::default().chunk_bytes;
+    settings.get("snapshot_chunk_bytes").map_or(Ok(usual), |node| reader.size(&node, 64, 1 << 30))
+}
+
+fn read_state_bytes(reader: &Reader<'_>, settings: &Object<'_>, nodes: u32) -> Result<u64, ScenarioError> {
+    let Some(node) = settings.get("state_bytes") else { return Ok(0) };
+    let bytes = reader.number(&node, 0, STATE_BYTES_MAX)?;
+    let of_each_node = ALL_STATES_BYTES_MAX / u64::from(nodes);
+    if bytes > of_each_node {
+        let expected = format!("at most {of_each_node}, because {nodes} nodes share {ALL_STATES_BYTES_MAX} bytes");
+        return Err(reader.wrong(&node, expected));
+    }
+    let chunk_bytes = read_chunk_bytes(&reader.at(Draws::Least), settings)?;
+    if bytes > chunk_bytes * CHUNKS_MAX {
+        let expected = format!("at most {CHUNKS_MAX} chunks of {chunk_bytes} bytes; raise snapshot_chunk_bytes");
+        return Err(reader.wrong(&node, expected));
+    }
+    Ok(bytes)
+}
+
 /// The keys, in the order of [`SnapshotKeys::values`].
-pub(super) const NAMES: [&str; 6] =
-    ["cleanup", "snapshot_bytes", "snapshot_interval", "retention_bytes", "retention", "snapshot_chunk_bytes"];
+pub(super) const NAMES: [&str; 7] = [
+    "cleanup",
+    "snapshot_bytes",
+    "snapshot_interval",
+    "retention_bytes",
+    "retention",
+    "snapshot_chunk_bytes",
+    "state_bytes",
+];
 
 const CLEANUP: [&str; 2] = ["keep", "delete"];
+
+const STATE_BYTES_MAX: u64 = 64 << 20;
+
+/// The simulator has several snapshots of each node in its memory.
+const ALL_STATES_BYTES_MAX: u64 = 5 * STATE_BYTES_MAX;
+
+/// A node syncs each chunk of a snapshot.
+const CHUNKS_MAX: u64 = 4096;
 
 const SHORT_RUN: Duration = Duration::from_secs(120);
 

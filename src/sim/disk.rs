@@ -175,6 +175,8 @@ pub struct Files {
     held: Vec<(FileNumber, File)>,
     created: FileNumber,
     many: usize,
+    /// Whether a snapshot has been so large that removed files must be freed at once.
+    are_large: bool,
 }
 
 impl Files {
@@ -209,7 +211,7 @@ impl Files {
     }
 
     fn are_many(&self) -> bool {
-        self.held.len() > self.many.max(FILES_FEW)
+        self.are_large || self.held.len() > self.many.max(FILES_FEW)
     }
 
     fn retain(&mut self, mut is_kept: impl FnMut(FileNumber, &File) -> bool) {
@@ -312,6 +314,8 @@ impl Disk {
             FileOp::Write { file, at, bytes } => {
                 let number = self.create(*file);
                 self.files[number].write(*at as usize, bytes);
+                let is_snapshot = matches!(file, FileName::TakenSnapshot | FileName::FetchedSnapshot);
+                self.files.are_large |= is_snapshot && self.files[number].cache.len() >= LARGE_SNAPSHOT_BYTES;
             }
             FileOp::Preallocate { file, length } => {
                 let number = self.create(*file);
@@ -566,6 +570,8 @@ const ROOM_BYTES_MIN: usize = 256;
 
 /// The most room that a small file gets in advance.
 const SMALL_FILE_BYTES: usize = 16 << 10;
+
+const LARGE_SNAPSHOT_BYTES: usize = 256 << 10;
 
 /// The number of new files after which files without a name are removed.
 const FILES_FEW: usize = 64;

@@ -70,6 +70,8 @@ Properties, with their defaults. A node warns of unknown keys.
       The idempotent producers that the node remembers.
   kraftbed.recovery.point.bytes [1 MiB]
       The bytes that are synced between two writes of the recovery point.
+  kraftbed.snapshot.min.bytes [0]
+      For tests: the node pads each snapshot to this size.
   kraftbed.topic [__cluster_metadata], kraftbed.topic.id [AAAAAAAAAAAAAAAAAAAAAQ]
       The only topic. Kafka's Raft test server has __raft_performance_test and AAAAAAAAAAAAAAAAAAAAAg.
   kraftbed.protect.kafka.log [true]

@@ -61,10 +61,8 @@ impl Node {
         {
             *voters = self.replica.voters().records();
         }
-        self.inbox.push_back(Input::SnapshotTaken {
-            id,
-            bytes: snapshot.encode(self.replica.snapshot_settings().piece_bytes),
-        });
+        self.inbox
+            .push_back(Input::SnapshotTaken { id, bytes: snapshot.encode_padded(self.replica.snapshot_settings()) });
         self.planted_snapshot = self.config.raft.plants.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
     }
 

@@ -100,6 +100,7 @@ pub(crate) const KEYS: &[&str] = &[
     "kraftbed.producers.max",
     "kraftbed.protect.kafka.log",
     "kraftbed.recovery.point.bytes",
+    "kraftbed.snapshot.min.bytes",
     "kraftbed.topic",
     "kraftbed.topic.id",
     "listener.security.protocol.map",

@@ -24,6 +24,9 @@ impl Settings<'_> {
         if let Some(bytes) = self.within("controller.quorum.fetch.snapshot.max.bytes", 1, i32::MAX.into())? {
             settings.chunk_bytes = RECORDS_BYTES_MAX.min(bytes as usize);
         }
+        if let Some(bytes) = self.within("kraftbed.snapshot.min.bytes", 0, 1 << 30)? {
+            settings.file_bytes_min = bytes as usize;
+        }
         if let Some(bytes) = self.limit(RETENTION_BYTES)? {
             settings.retention_bytes = bytes;
         }

@@ -27,6 +27,9 @@ pub(super) fn of(plan: &Plan, node: u32, cluster_id: &str) -> Vec<(String, Strin
         ("kraftbed.producers.max", settings.producers_max.to_string()),
         ("kraftbed.recovery.point.bytes", settings.recovery_point_bytes.to_string()),
     ];
+    if snapshots.state_bytes > 0 {
+        properties.push(("kraftbed.snapshot.min.bytes", snapshots.state_bytes.to_string()));
+    }
     if snapshots.cleans {
         properties.push(("kraftbed.log.cleanup", "delete".to_owned()));
         properties.push(("metadata.max.retention.bytes", snapshots.retention_bytes.to_string()));

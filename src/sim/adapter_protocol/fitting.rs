@@ -87,6 +87,11 @@ impl Cores {
                     "the scenario has no clients, and {name} reports no state, so nothing would be checked"
                 ));
             }
+            if plan.snapshots.state_bytes > 0 {
+                return Some(format!(
+                    "the scenario has state_bytes, and only kraftbed's node pads its snapshots, not {name}"
+                ));
+            }
             if roster.observers().next().is_some() && !hello.observers {
                 return Some(format!("the scenario is about observers, and {name} has none"));
             }

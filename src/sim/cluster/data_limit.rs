@@ -6,6 +6,7 @@
 //! Measuring all data after each event would be slow. So it is measured whenever the run has produced a further part of the limit.
 
 use crate::log::FileOp;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 
@@ -27,7 +28,7 @@ impl Cluster<'_> {
 
     /// Whether the run stays within its limit with so many further bytes. Otherwise it ends.
     pub(super) fn admits_data(&mut self, further_bytes: u64) -> bool {
-        let bytes_max = self.plan.data_bytes_max.unwrap_or(DATA_BYTES_MAX);
+        let bytes_max = self.plan.data_bytes_max.unwrap_or_else(|| default_bytes_max(&self.plan));
         let produced = self.data_limit.grown_bytes + self.network.sent_bytes + self.monitor.history().bytes;
         if produced - self.data_limit.produced_bytes_measured < bytes_max / MEASUREMENTS {
             return !self.data_limit.is_exceeded;
@@ -55,8 +56,16 @@ impl Cluster<'_> {
     }
 }
 
-/// The default of `data_bytes_max`. A run needs up to five times this memory.
+/// The default of `data_bytes_max`, which has room for the large snapshots that the scenario asks for.
+fn default_bytes_max(plan: &Plan) -> u64 {
+    DATA_BYTES_MAX + u64::from(plan.node_count()) * SNAPSHOTS_OF_NODE * plan.snapshots.state_bytes
+}
+
+/// A run needs up to five times this memory.
 const DATA_BYTES_MAX: u64 = 256 << 20;
+
+/// A node keeps two snapshots, writes a third, and has removed a fourth, which a power loss could bring back.
+const SNAPSHOTS_OF_NODE: u64 = 4;
 
 /// The number of measurements while a run produces as many bytes as its limit.
 const MEASUREMENTS: u64 = 16;

@@ -113,7 +113,8 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
         retention: Some(keys.retention),
         chunk_bytes: keys.chunk_bytes as usize,
         piece_bytes: if plan.dense.mixed_settings { 512 / divisor(5) as usize } else { PIECE_BYTES },
-        verify_bytes: (8 << 10) / divisor(5) as usize,
+        file_bytes_min: keys.state_bytes as usize,
+        verify_bytes: ((8 << 10) / divisor(5) as usize).max(keys.state_bytes as usize / VERIFY_READS_MAX),
         verify_pause: if may_rot { SHORT_VERIFY_PAUSE } else { Duration::from_secs(1) / divisor(4) },
         verify_round_pause: match may_rot && plan.dense.rot_while_running {
             true => SHORT_ROUND_PAUSE,
@@ -149,6 +150,9 @@ fn state_of(event: SnapshotEvent, note: &SnapshotNote) -> State {
         }
     }
 }
+
+/// The verification of a large snapshot has so many reads. A run waits for them if a fault may have damaged the file.
+const VERIFY_READS_MAX: usize = 32;
 
 const SHORT_VERIFY_PAUSE: Duration = Duration::from_millis(10);
 const SHORT_ROUND_PAUSE: Duration = Duration::from_secs(3);
