@@ -55,6 +55,16 @@ pub struct Problem {
     pub text: String,
 }
 
+impl Suite {
+    /// The suite of a sweep that a signal or its time limit has left without any run. Build servers would show an empty one as passed.
+    pub(crate) fn without_runs() -> Suite {
+        let message = "missing: all runs of a sweep that was cut short".to_owned();
+        let problem = Problem { is_error: true, kind: "missed".to_owned(), text: message.clone(), message };
+        let case = Case { seed: 0, wall_ms: 0, properties: Vec::new(), problem: Some(problem) };
+        Suite { name: "kraftbed".to_owned(), properties: Vec::new(), cases: vec![case] }
+    }
+}
+
 impl Case {
     /// The case of a single run, whose scenario may expect a violation. `causes` are the events that led to it, as text.
     pub fn of(outcome: &Outcome, expect: &Expect, wall: Duration, replay: &str, causes: &str) -> Case {
@@ -140,7 +150,7 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 /// A run with an old failure is skipped.
-fn suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+pub(crate) fn suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
     let flags = &index.flags;
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));

@@ -17,6 +17,7 @@
 //!
 //! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against `keys`.
 
+pub(crate) mod combinations;
 pub(crate) mod core_settings;
 pub(crate) mod decisions;
 pub(crate) mod dense_keys;

@@ -2,7 +2,10 @@
 //!
 //! The value replaces that of the file, and the reader of files then checks the whole scenario again. So a key has the same rules
 //! and errors in both places. The scenario keeps the hash of its file, because results store the overrides among their options.
+//!
+//! `KEY=A,B` has several values, of which a sweep makes [combinations](crate::scenario::combinations). A scenario takes only one.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::scenario::error::ScenarioError;
@@ -19,7 +22,8 @@ pub(crate) struct Override {
     text: String,
     /// The names and list indexes from the root to the key; at least one.
     path: Vec<String>,
-    value: Value,
+    /// Each value as it was typed, and as JSON; at least one.
+    values: Vec<(String, Value)>,
 }
 
 /// Why a scenario does not take its overrides.
@@ -32,6 +36,7 @@ pub(crate) struct OverrideError {
 
 impl Override {
     /// Reads `settings.fetch_timeout=1s`, `steps[0].at=3s` or `steps.0.at=3s`. A value that is not JSON is a string.
+    /// Commas separate several values, except within JSON, and in a text that may have commas of its own.
     pub fn parse(text: &str) -> Result<Override, String> {
         let Some((key, value)) = text.split_once('=') else {
             return Err("found no \"=\", expected KEY=VALUE, such as settings.fetch_timeout=1s".to_owned());
@@ -42,30 +47,65 @@ impl Override {
         if !path.iter().all(is_name) || !has_closed_indexes || path.len() > PATH_PARTS_MAX {
             return Err(format!("found the key {key:?}, expected one such as settings.fetch_timeout or steps[0].at"));
         }
-        let value = match Value::parse(value) {
-            Ok(json) => json,
-            Err(error) if value.starts_with(['[', '{', '"']) => {
-                let example = r#"'settings.latency=["1ms","5ms"]'"#;
-                return Err(format!("found a value that is not JSON ({}), expected one such as {example}", error.rule));
+        let is_prose =
+            (names_core(&path) || path == ["about"] || path == ["$schema"]) && !value.starts_with(JSON_STARTS);
+        let parts = if is_prose { vec![value] } else { split_at_commas(value) };
+        let mut values: Vec<(String, Value)> = Vec::new();
+        let mut seen = BTreeSet::new();
+        for &part in &parts {
+            if part.is_empty() && parts.len() > 1 {
+                return Err("found an empty value, expected one before and after each comma, as in 2s,1s".to_owned());
             }
-            Err(_) => Value::text(value),
-        };
-        Ok(Override { text: text.to_owned(), path, value })
+            let json = value_of(part)?;
+            if !seen.insert(json.to_line()) {
+                return Err(format!("found the value {part} twice, expected different values"));
+            }
+            values.push((part.to_owned(), json));
+        }
+        Ok(Override { text: text.to_owned(), path, values })
+    }
+
+    /// The key as it was typed.
+    pub fn key(&self) -> &str {
+        self.text.split_once('=').expect("invariant: the text was parsed").0
+    }
+
+    /// The values as they were typed.
+    pub fn values(&self) -> impl ExactSizeIterator<Item = &str> {
+        self.values.iter().map(|(typed, _)| typed.as_str())
+    }
+
+    /// The core that it gives to a key which names one.
+    pub fn core(&self) -> Option<&str> {
+        match &self.values[..] {
+            [(_, Value { shape: Shape::Text(core), .. })] if names_core(&self.path) => Some(core),
+            _ => None,
+        }
+    }
+
+    /// Whether its key is that of an earlier override, or contains it.
+    pub fn replaces(&self, earlier: &Override) -> bool {
+        earlier.path.starts_with(&self.path)
     }
 
     /// Puts the value into the JSON of this file, and adds the objects that are missing on its path.
     fn write_into(&self, root: &mut Value, file: &str) -> Result<(), OverrideError> {
+        let refusal = |at: Position, path: &[String], Mismatch { found, expected }| {
+            let error = Box::new(ScenarioError { file: file.to_owned(), at, key: path.join("."), found, expected });
+            OverrideError { blamed: vec![self.text.clone()], error }
+        };
+        let [(_, value)] = &self.values[..] else {
+            let found = format!("{} values", self.values.len());
+            let expected = "one; only the command `kraftbed sweep` takes several".to_owned();
+            return Err(refusal(root.at, &self.path, Mismatch { found, expected }));
+        };
         let mut place = root;
         for (depth, part) in self.path.iter().enumerate() {
             let at = place.at;
-            place = child_of(place, part).map_err(|Mismatch { found, expected }| {
-                let key = self.path[..depth].join(".");
-                let error = Box::new(ScenarioError { file: file.to_owned(), at, key, found, expected });
-                OverrideError { blamed: vec![self.text.clone()], error }
-            })?;
+            place = child_of(place, part).map_err(|mismatch| refusal(at, &self.path[..depth], mismatch))?;
         }
         let at = place.at;
-        *place = self.value.clone();
+        *place = value.clone();
         move_to(place, at);
         Ok(())
     }
@@ -141,6 +181,44 @@ fn path_of(key: &str) -> Vec<String> {
     closed.split('.').map(str::to_owned).collect()
 }
 
+fn names_core(path: &[String]) -> bool {
+    path == ["upgrade", "to"] || path.iter().any(|part| part == "core")
+}
+
+/// The parts between the commas that are outside of brackets, braces and quotes. Several parts lose their outer spaces.
+fn split_at_commas(text: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut depth) = (Vec::new(), 0, 0usize);
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    for (at, character) in text.char_indices() {
+        match character {
+            _ if is_escaped => is_escaped = false,
+            '\\' if is_quoted => is_escaped = true,
+            '"' => is_quoted = !is_quoted,
+            _ if is_quoted => {}
+            '[' | '{' => depth += 1,
+            ']' | '}' => depth = depth.saturating_sub(1),
+            ',' if depth == 0 => {
+                parts.push(text[start..at].trim());
+                start = at + 1;
+            }
+            _ => {}
+        }
+    }
+    parts.push(if parts.is_empty() { text } else { text[start..].trim() });
+    parts
+}
+
+fn value_of(text: &str) -> Result<Value, String> {
+    match Value::parse(text) {
+        Ok(json) => Ok(json),
+        Err(error) if text.starts_with(JSON_STARTS) => {
+            let example = r#"'settings.latency=["1ms","5ms"]'"#;
+            Err(format!("found a value that is not JSON ({}), expected one such as {example}", error.rule))
+        }
+        Err(_) => Ok(Value::text(text)),
+    }
+}
+
 /// The member with this name, or the entry with this index. A missing member begins as an empty object.
 fn child_of<'a>(parent: &'a mut Value, part: &str) -> Result<&'a mut Value, Mismatch> {
     let at = parent.at;
@@ -183,6 +261,9 @@ fn move_to(value: &mut Value, at: Position) {
         _ => {}
     }
 }
+
+/// A value that begins with one of these must be JSON.
+const JSON_STARTS: [char; 3] = ['[', '{', '"'];
 
 /// Each part of a key can add a level to the JSON, which is written recursively.
 const PATH_PARTS_MAX: usize = 64;

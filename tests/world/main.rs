@@ -72,10 +72,12 @@ mod scripted;
 mod seeds;
 mod servers;
 mod set_keys;
+mod several_values;
 #[path = "../support/shell.rs"]
 mod shell;
 mod shrink;
 mod snapshots;
+mod state_size;
 mod steps;
 mod stories;
 mod strangers;

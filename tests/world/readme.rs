@@ -225,8 +225,8 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
             }
             // That search takes long, and kept.rs makes shorter ones.
             "keep" | "sweep" if !cases::are_all() && command.words.contains(&"kept".into()) => command.has_flags(&desk),
-            // The guide's three sweeps with other timeouts take long, and its comparison needs their results.
-            "sweep" | "compare" if !cases::are_all() && page.contains("availability") => command.has_flags(&desk),
+            // The guide's sweep with three timeouts takes long.
+            "sweep" if !cases::are_all() && page.contains("availability") => command.has_flags(&desk),
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
             "sweep" | "run" | "shrink" | "keep" | "list" | "report" | "export" | "merge" | "check" | "compare" => {
                 command.holds(&desk)

@@ -1,7 +1,7 @@
 //! The flags `--verbose` and `--quiet` of the simulator's commands.
 
 /// The argument about the amount of output.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
     /// Print everything: all settings, the counts of faults, each known finding in full, and what was left out.

@@ -14,6 +14,7 @@ Examples:
   kraftbed sweep --seeds 1000              a thousand runs over all scenarios
   kraftbed sweep elections --seeds 200     only the scenarios of one folder
   kraftbed sweep standard --time-limit 10m --complete
+  kraftbed sweep leader_killed --seeds 100 --set settings.fetch_timeout=2s,1s      compare two values
   kraftbed sweep --partition slice:1/4 --out shard-1      a quarter of the runs; `merge` joins the quarters
 
 KRAFTBED_SEEDS, KRAFTBED_SEED, KRAFTBED_JOBS, KRAFTBED_TIME_LIMIT and KRAFTBED_CHECK_DETERMINISM give the defaults of

@@ -14,7 +14,7 @@ use crate::report::schema::flags::RunFlags;
 use crate::text::plain;
 
 /// The earlier sweep.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
     /// The results of an earlier sweep, or their JSON file. Failures that it had too are counted apart, and fail the command
@@ -27,6 +27,11 @@ pub(crate) struct Arguments {
 }
 
 impl Arguments {
+    /// Whether one of the two flags is given.
+    pub fn is_given(&self) -> bool {
+        self.baseline.is_some() || self.accept
+    }
+
     /// `output` is the folder that gets the index of this command, and `flags` has the options of its runs.
     pub fn read(&self, output: &Path, flags: &RunFlags) -> Result<Option<Baseline>, String> {
         self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output, flags)

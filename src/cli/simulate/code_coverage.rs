@@ -14,7 +14,7 @@ use crate::sort::Sort;
 use crate::text::plain::{self, counted};
 
 /// Whether to measure, and which files.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(super) struct Arguments {
     /// Measure which code of the core the runs reach, with Go's cover, JaCoCo or llvm-cov. The reports go to the folder
@@ -32,6 +32,11 @@ pub(super) struct Measurement {
 }
 
 impl Arguments {
+    /// Whether the user asks for coverage.
+    pub fn is_given(&self) -> bool {
+        self.coverage.is_some()
+    }
+
     /// Comes before any core is started.
     pub fn begin(&self) -> Option<Session> {
         self.coverage.clone().map(Session::begin)

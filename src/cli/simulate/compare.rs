@@ -25,7 +25,7 @@ pub(crate) struct Arguments {
     /// The results of a sweep, or their sweep.json; or a result of `bench`.
     #[arg(value_name = "A")]
     first: PathBuf,
-    /// Up to seven other results of the same kind. Each is compared with A.
+    /// Up to eleven other results of the same kind. Each is compared with A.
     #[arg(required = true, value_name = "B")]
     later: Vec<PathBuf>,
     /// Exit with 7 if a figure is worse than in A by more than this, such as 10%, and chance does not explain that.

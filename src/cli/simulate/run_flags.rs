@@ -8,6 +8,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::{core_name, known};
 use crate::report::schema::flags::RunFlags;
+use crate::scenario::overrides::Override;
 
 /// The arguments.
 #[derive(Clone, Debug, clap::Args)]
@@ -51,16 +52,11 @@ impl Arguments {
         file_commands: &[String],
         detail: Detail,
     ) -> Result<(LeftOut, FindingList), Box<dyn Error>> {
-        let typed = Vec::from_iter(file_commands.iter().map(String::as_str).chain(self.cores_of_set()));
+        let overrides = self.given.overrides().unwrap_or_default();
+        let cores_of_set = overrides.iter().filter_map(Override::core);
+        let typed = Vec::from_iter(file_commands.iter().map(String::as_str).chain(cores_of_set));
         let left_out = self.core.fit(scenarios, &typed, detail)?;
         self.given.apply(scenarios, &|line| remark(line));
         Ok((left_out, self.known.list_for(scenarios)?))
-    }
-
-    /// The values that `--set` gives to keys which name a core.
-    fn cores_of_set(&self) -> impl Iterator<Item = &str> {
-        let names_core = |key: &str| key == "upgrade.to" || key.split('.').any(|part| part == "core");
-        let pairs = self.given.set.iter().filter_map(|text| text.split_once('='));
-        pairs.filter(move |(key, _)| names_core(key)).map(|(_, core)| core)
     }
 }

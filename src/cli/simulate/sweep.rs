@@ -1,6 +1,10 @@
 //! `kraftbed sweep SCENARIO… --seeds N`: many seeds over many scenarios, and a verdict.
 #![expect(clippy::disallowed_types, reason = "the threads of a sweep share its log")]
 
+mod lines;
+mod values;
+mod values_summary;
+
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
@@ -18,15 +22,14 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{index, results};
 use crate::campaign::sweep::{Mildest, Update, plan_for, run_sweep};
-use crate::campaign::verdict::{self, JudgedSweep};
+use crate::campaign::verdict::JudgedSweep;
 use crate::campaign::{Failure, Library, Named, SweepSettings, SweptRuns, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::numbers::{parse_ratio, parse_seeds};
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, remark};
 use crate::cli::simulate::code_coverage::{self, Measurement};
-use crate::cli::simulate::selection::KEPT;
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, KeptFailure, ShownFailure, replay, replay_of};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
@@ -36,19 +39,18 @@ use crate::os::usage::{cpu_time, descendants_cpu_time};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::coverage::CoverageKey;
-use crate::plant::Plant;
+use crate::report::comparison::side::SIDES_MAX;
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::kept::KeptKey;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::shards::ShardKeys;
+use crate::scenario::combinations::Combination;
 use crate::sort::IntoMap;
-use crate::text::plain;
-use crate::text::plain::counted;
 use crate::trace::states::NodeStates;
 
 /// Arguments of `sweep`.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 pub struct Arguments {
     /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores`, `mistakes`, `availability`,
     /// `servers` and `brokers`. A whole server gets the scenarios of `servers` instead, and whole Kafka those of `brokers`.
@@ -127,6 +129,18 @@ pub struct Arguments {
     pub(super) made_up: Option<crate::campaign::attempts::MadeUpRuns>,
 }
 
+impl Arguments {
+    /// The same arguments with these values of `--set`.
+    fn with_set(&self, set: &[String]) -> Arguments {
+        let mut changed = self.clone();
+        changed.flags.given.set = set.to_vec();
+        changed
+    }
+}
+
+/// Prints the result of a sweep. The path is that of its page, if that was written.
+type Printer<'a> = &'a mut dyn FnMut(&Summary<'_>, &LeftOut, Option<&Path>) -> Result<(), Unwritten>;
+
 /// A sweep whose cores have started.
 struct Prepared {
     options: SweepSettings,
@@ -146,26 +160,42 @@ pub(super) fn run_for(
     arguments: &Arguments,
     interrupted: &Interrupted,
 ) -> Result<Exit, Box<dyn Error>> {
+    let overrides = arguments.flags.given.overrides().expect("invariant: the given values are checked");
+    let combinations = Combination::all(&overrides, SIDES_MAX)?;
+    let [only] = &combinations[..] else { return values::run(caller, arguments, combinations, interrupted) };
+    let arguments = &arguments.with_set(&only.set);
     let index_folder = index_folder(arguments);
     if !arguments.dry_run {
         arguments.baseline.check(Stored::SCENARIOS, &index_folder)?;
         arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;
     }
-    let Prepared { options, left_out, tests, measurement } = match prepare(caller, arguments, interrupted) {
+    let prepared = match prepare(caller, arguments, interrupted) {
         Ok(prepared) => prepared,
         // A signal also ends the build and the start of a core.
         Err(error) => return interrupted.exit().ok_or(error),
     };
     if arguments.dry_run {
-        return Ok(left_out::say_all(&options, &left_out).map(|()| Exit::Passed)?);
+        return Ok(left_out::say_all(&prepared.options, &prepared.left_out).map(|()| Exit::Passed)?);
     }
-    if let Some(why) = why_nothing_runs(arguments, &options, &left_out) {
-        complain(format_args!("kraftbed: nothing to run: {why}"));
-        return Ok(Exit::NothingSelected);
+    if let Some(exit) = lines::refuse_nothing(arguments, &prepared) {
+        return Ok(exit);
     }
-    note_pinned_seeds(&options);
     // The sweep is made even if its output is on a full disk.
-    let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
+    let unannounced = lines::announce(arguments, &prepared.options, 1).err();
+    let print: Printer<'_> = &mut |summary, left_out, page| lines::say_result(arguments, summary, left_out, page);
+    let (_, exit) = play(caller, arguments, prepared, interrupted, print);
+    Ok(show::unless_unwritten(exit, unannounced))
+}
+
+/// Makes the runs, and writes their results. The exit code also counts the files that could not be written.
+fn play(
+    caller: Caller,
+    arguments: &Arguments,
+    Prepared { options, left_out, tests, measurement }: Prepared,
+    interrupted: &Interrupted,
+    print: Printer<'_>,
+) -> (JudgedSweep, Exit) {
+    let index_folder = index_folder(arguments);
     // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
     let (detail, building) = (arguments.detail.detail(), cpu_time() + descendants_cpu_time());
     let (mut result, states, mildest, log) = run_with_progress(caller, arguments, &options, interrupted);
@@ -207,9 +237,9 @@ pub(super) fn run_for(
         detail,
     };
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
-    let said = say_result(arguments, &summary, &left_out, page.as_deref());
+    let said = print(&summary, &left_out, page.as_deref());
     let exit = show::unless_unwritten(judged.exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
-    Ok(show::unless_unwritten(show::unless_unwritten(exit, unmeasured), unannounced.or(said.err())))
+    (judged, show::unless_unwritten(show::unless_unwritten(exit, unmeasured), said.err()))
 }
 
 /// The reports, or the reason why there are none.
@@ -221,26 +251,6 @@ fn write_coverage(measurement: Option<&Measurement>, interrupted: &Interrupted) 
             (CoverageKey::default(), Some("a signal leaves no time for --coverage; --time-limit does".to_owned()))
         }
         Err(why) => (CoverageKey::default(), Some(why)),
-    }
-}
-
-fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings, left_out: &LeftOut) -> Option<String> {
-    if options.seeds == 0 {
-        return Some("--seeds asks for 0 runs".to_owned());
-    }
-    options.scenarios.is_empty().then(|| match left_out.scenarios.len() {
-        0 => format!("no scenario is in {}", arguments.scenarios.join(", ")),
-        _ => "the core can play none of these scenarios".to_owned(),
-    })
-}
-
-/// Says why a sweep has fewer runs than were asked for.
-fn note_pinned_seeds(options: &SweepSettings) {
-    if options.runs() < options.seeds && options.scenarios.iter().all(|named| named.scenario.seed().is_some()) {
-        let which = if let [named] = &options.scenarios[..] { &named.path } else { "each scenario" };
-        remark(format_args!(
-            "{which} pins its seed, so it has one run; `kraftbed keep` makes a scenario that shows its failure for many seeds"
-        ));
     }
 }
 
@@ -271,79 +281,9 @@ fn keys_for_merge(result: &mut SweptRuns, options: &SweepSettings, interrupted: 
     ShardKeys { stopped_shares: stop.into_iter().collect(), with_release }
 }
 
-/// Prints the result in the format that was asked for, and then the error of an adapter that does not fit.
-fn say_result(
-    arguments: &Arguments,
-    summary: &Summary<'_>,
-    left_out: &LeftOut,
-    page: Option<&Path>,
-) -> Result<(), Unwritten> {
-    let index = &summary.judged.index;
-    let misfit = misfit(index);
-    let said = match arguments.output.as_str() {
-        _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
-        "json" => {
-            let judged = index.judged_words().filter(|_| arguments.flags.core.consent.notices.are_wanted());
-            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.judged.exit), judged];
-            let remarks = remarks.into_iter().flatten().chain(summary.judged.reasons());
-            remarks.for_each(|words| complain(format_args!("kraftbed: {words}")));
-            summary.log.other_replays.iter().for_each(complain_lines);
-            say_lines(summary.json())
-        }
-        _ => {
-            let counts = match summary.detail {
-                Detail::Brief => left_out::counts(index, left_out),
-                Detail::Verbose => index.judged_words(),
-            };
-            summary.say(page, &notes(arguments, summary.options, index), counts)
-        }
-    };
-    misfit.into_iter().for_each(complain_lines);
-    said
-}
-
 fn index_folder(arguments: &Arguments) -> PathBuf {
     let suffix = arguments.real.added_to(arguments.flags.flags()).folder_suffix();
     arguments.index.clone().unwrap_or_else(|| arguments.partition.folder_with_suffix(index::SWEEP, &suffix))
-}
-
-/// The error of an adapter that does not fit the build of its core, and the line that shows it again.
-fn misfit(index: &Index) -> Option<String> {
-    let found = verdict::misfit(index)?;
-    Some(format!("kraftbed: {}\nreplay: {}", plain::line(&found.message), plain::line(&found.replay)))
-}
-
-/// Says how many runs of which scenarios follow.
-fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwritten> {
-    let library = Library::choose(arguments.library.as_deref());
-    let replaces_shipped = arguments.scenarios.is_empty() && !arguments.shipped && library.replaces_built_in();
-    let are_files =
-        !arguments.scenarios.is_empty() && arguments.scenarios.iter().all(|named| Path::new(named).exists());
-    let named = match arguments.scenarios.len() {
-        ..=3 => arguments.scenarios.join(" "),
-        _ => counted(options.scenarios.len(), "scenario"),
-    };
-    let is_added = |named: &&Named| arguments.scenarios.is_empty() && Path::new(&named.path).starts_with(KEPT);
-    let added = options.scenarios.iter().filter(is_added).count();
-    let from = match () {
-        () if replaces_shipped => {
-            format!("{} in the folder scenarios", counted(options.scenarios.len() - added, "scenario"))
-        }
-        () if named.is_empty() => library.to_string(),
-        () if are_files => named,
-        () => format!("{named}, from {library}"),
-    };
-    let adds_shipped = arguments.shipped && !(arguments.scenarios.is_empty() && library.is_built_in());
-    let from = if adds_shipped { from + " and the shipped scenarios" } else { from };
-    let from = if added > 0 { format!("{from}, and {} in the folder {KEPT}", counted(added, "file")) } else { from };
-    let hint = if replaces_shipped { "; the shipped scenarios are left out, and --shipped adds them" } else { "" };
-    let (runs, builds) = (counted(options.runs(), "run"), builds_of(options));
-    if arguments.detail.detail() == Detail::Verbose {
-        say_folded(format_args!("{runs} of {from}{hint}"))?;
-        return builds.iter().try_for_each(|build| say_folded(format_args!("core: {build}")));
-    }
-    let cores = builds.iter().map(|build| format!(", with {} {}", build.name, build.version));
-    say_folded(format_args!("{runs} of {from}{}{hint}", cores.collect::<String>()))
 }
 
 fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
@@ -504,36 +444,6 @@ fn make_smaller(
         shrink::write_smaller(&shrunk.text, folder, None)?;
     }
     Ok(())
-}
-
-/// The lines before the verdict, about the limits of a sweep that has not failed.
-fn notes(arguments: &Arguments, options: &SweepSettings, index: &Index) -> Vec<String> {
-    let mut notes = Vec::new();
-    if index.failed() == 0 {
-        notes.extend(index.escapes());
-        // If no run has judged anything, one line has already said why.
-        let has_judged = index.count(Exit::NothingSelected) < index.runs.len() as u64;
-        if has_judged && arguments.detail.detail() == Detail::Verbose {
-            notes.extend(show::unjudged(&index.maker.unjudged, index.evidence()));
-        }
-        notes.extend(hints(arguments, options));
-    }
-    notes
-}
-
-/// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
-fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
-    if options.plants.is_empty() {
-        return Vec::new();
-    }
-    let planted = Library::choose(arguments.library.as_deref()).planted().unwrap_or_default();
-    let made_for = |plant: Plant| {
-        let is_for = |named: &&Named| named.scenario.plants().contains(plant);
-        planted.iter().find(is_for).map(|named| (named.path.clone(), plant))
-    };
-    let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
-    let found = options.plants.each().filter_map(made_for).filter(is_new);
-    found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
 }
 
 fn parse_limit(text: &str) -> Result<Duration, String> {

@@ -76,19 +76,13 @@ impl Summary<'_> {
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         let JudgedSweep { index, comparison, exit } = self.judged;
-        self.say_failures()?;
-        warnings::say_all(&index.warnings, &index.runs_by_path(), self.detail)?;
-        say_unsettled(self.result, self.options, self.log)?;
-        self.say_known_and_coverage()?;
-        for what in coverage::missing_marks(self.result, self.options) {
-            say(format_args!("never exercised: {what}"))?;
-        }
+        self.say_findings()?;
         if self.log.caller == Caller::User && *exit == Exit::Passed {
             Table::of(index).lines(index).into_iter().try_for_each(say)?;
         }
         index.kept.lines(index, &index.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
-        say_totals(self.result, index)?;
+        say_folded(self.totals())?;
         let real = RealKey::of(&self.options.flags, &self.result.exercised);
         if real.checked.is_none() {
             say_speed(self.result, self.cpu)?;
@@ -108,6 +102,24 @@ impl Summary<'_> {
         }
         self.judged.reasons().into_iter().try_for_each(say_folded)?;
         say(exit.word().to_uppercase())
+    }
+
+    /// Prints the failures, warnings, undecided runs and known findings. A sweep without any prints nothing.
+    pub fn say_findings(&self) -> Result<(), Unwritten> {
+        let index = &self.judged.index;
+        self.say_failures()?;
+        warnings::say_all(&index.warnings, &index.runs_by_path(), self.detail)?;
+        say_unsettled(self.result, self.options, self.log)?;
+        self.say_known_and_coverage()?;
+        for what in coverage::missing_marks(self.result, self.options) {
+            say(format_args!("never exercised: {what}"))?;
+        }
+        Ok(())
+    }
+
+    /// The sentence that says how the runs ended.
+    pub fn totals(&self) -> String {
+        totals(self.result, &self.judged.index)
     }
 
     /// Without `--verbose`, both parts share [`few_lines::LINES_MAX`] lines.
@@ -178,9 +190,8 @@ fn say_unsettled(result: &SweptRuns, options: &SweepSettings, log: &SweepLog<'_>
     log.unfinished_words().map_or(Ok(()), say_folded)
 }
 
-/// Says how the runs ended.
-fn say_totals(result: &SweptRuns, index: &Index) -> Result<(), Unwritten> {
-    say_folded(format_args!(
+fn totals(result: &SweptRuns, index: &Index) -> String {
+    format!(
         "{}: {} passed, {} failed{}, {} undecided{}{}{}",
         counted(result.runs, "run"),
         result.passed,
@@ -194,7 +205,7 @@ fn say_totals(result: &SweptRuns, index: &Index) -> Result<(), Unwritten> {
         show::caught(result.caught),
         if result.partial { ", cut short" } else { "" },
         ScenariosRun::of(index).clause(),
-    ))
+    )
 }
 
 fn say_speed(result: &SweptRuns, cpu: Duration) -> Result<(), Unwritten> {

@@ -26,11 +26,26 @@ pub(crate) struct Compared<'a> {
     pub(super) tests: u64,
     /// The value of `--max-regression`.
     pub(super) limit_percent: Option<u64>,
+    pub(super) against: Against,
+}
+
+/// The sides with which a later side is compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Against {
+    First,
+    AllEarlier,
 }
 
 impl<'a> Compared<'a> {
     /// Compares each later side with the first one.
     pub fn new(sides: &'a [Side], limit_percent: Option<u64>) -> Result<Compared<'a>, NothingInCommon> {
+        let mut compared = Compared { limit_percent, ..Compared::untested(sides, Against::First)? };
+        compared.add_verdicts(compared.count_tests());
+        Ok(compared)
+    }
+
+    /// The rows and the notes, without verdicts.
+    pub(super) fn untested(sides: &'a [Side], against: Against) -> Result<Compared<'a>, NothingInCommon> {
         let Pairs { common, unpaired, edited } = Pairs::of(sides)?;
         let mut has_scenario_without_rows = !unpaired.is_empty();
         let (mut rows, mut scenarios_by_remark) = (Vec::new(), BTreeMap::<String, Vec<&str>>::new());
@@ -39,15 +54,27 @@ impl<'a> Compared<'a> {
             let of_scenario = rows_of(pair, &obstacles);
             has_scenario_without_rows |= of_scenario.is_empty();
             rows.extend(of_scenario);
-            for remark in remarks(pair, &obstacles) {
+            for remark in remarks(pair, &obstacles, against) {
                 scenarios_by_remark.entry(remark).or_default().push(&pair.name);
             }
         }
         let remarks =
             scenarios_by_remark.into_iter().map(|(remark, names)| format!("In {}, {remark}.", listed(&names)));
         let notes = unpaired.into_iter().chain(edited).chain(remarks).collect();
-        let tests = add_verdicts(&mut rows, limit_percent);
-        Ok(Compared { sides, rows, notes, has_scenario_without_rows, tests, limit_percent })
+        Ok(Compared { sides, rows, notes, has_scenario_without_rows, tests: 0, limit_percent: None, against })
+    }
+
+    /// The number of tests against the first side that could show a difference.
+    pub(super) fn count_tests(&self) -> u64 {
+        self.rows.iter().flat_map(Row::scans).flatten().filter(Scan::can_differ).count() as u64
+    }
+
+    /// Tests each figure that can be compared, with the correction for so many tests.
+    pub(super) fn add_verdicts(&mut self, tests: u64) {
+        self.tests = tests.max(1);
+        for row in &mut self.rows {
+            test_row(row, self.tests, self.limit_percent);
+        }
     }
 
     /// With a limit, a comparison passes only if each figure could have failed. Without one, it passes if each later side has a
@@ -74,8 +101,11 @@ impl<'a> Compared<'a> {
         self.scenarios().count() <= SHORT_SCENARIOS_MAX
     }
 
-    /// A sentence for each later side.
+    /// A sentence for each later side, or the sentences about all pairs.
     pub(super) fn conclusions(&self) -> Vec<String> {
+        if self.against == Against::AllEarlier {
+            return self.contrast_words();
+        }
         (1..self.sides.len()).map(|side| self.conclusion(side)).collect()
     }
 
@@ -170,6 +200,7 @@ fn rows_of<'a>(pair: &Pair<'a>, obstacles: &[Vec<(Obstacle, String)>]) -> Vec<Ro
             distribution: pair.samples[side].and_then(|sample| sample.figures.get(&figure)),
             obstacle: obstacles[side].iter().map(|(obstacle, _)| *obstacle).find(|obstacle| obstacle.concerns(figure)),
             verdict: None,
+            against_earlier: Vec::new(),
         };
         Row { scenario: pair.name.clone(), figure, cells: (0..pair.samples.len()).map(cell).collect() }
     };
@@ -178,40 +209,35 @@ fn rows_of<'a>(pair: &Pair<'a>, obstacles: &[Vec<(Obstacle, String)>]) -> Vec<Ro
 }
 
 /// The clauses about one scenario: its obstacles, and the runs of each side that a reader must know of.
-fn remarks(pair: &Pair<'_>, obstacles: &[Vec<(Obstacle, String)>]) -> Vec<String> {
+fn remarks(pair: &Pair<'_>, obstacles: &[Vec<(Obstacle, String)>], against: Against) -> Vec<String> {
+    let verdict = if against == Against::First { "verdict" } else { "verdict against A" };
     let mut remarks = Vec::new();
     for (side, sample) in pair.samples.iter().enumerate() {
         let letter = letter(side);
         let of_runs = sample.and_then(|sample| sample.conditions.as_ref()).map(Conditions::remarks).unwrap_or_default();
         remarks.extend(of_runs.into_iter().map(|remark| format!("side {letter}: {remark}")));
         let no_verdict = |(obstacle, why): &(Obstacle, String)| {
-            format!("side {letter} gets no verdict on {}, because {why}", obstacle.figures())
+            format!("side {letter} gets no {verdict} on {}, because {why}", obstacle.figures())
         };
         remarks.extend(obstacles[side].iter().map(no_verdict));
     }
     remarks
 }
 
-/// Tests each figure that can be compared. Returns the number of tests.
-fn add_verdicts(rows: &mut [Row<'_>], limit_percent: Option<u64>) -> u64 {
-    let scans = Vec::from_iter(rows.iter().map(Row::scans));
-    let tests = scans.iter().flatten().flatten().filter(|scan| scan.can_differ()).count().max(1) as u64;
-    for (row, scans) in rows.iter_mut().zip(scans) {
-        let first = row.cells[0].distribution;
-        for (cell, scan) in row.cells[1..].iter_mut().zip(scans) {
-            let (Some(first), Some(later), Some(scan)) = (first, cell.distribution, scan) else { continue };
-            let exceeds = |percent| {
-                let raised = Scan::with_allowance(&first.counts, &later.counts, percent);
-                raised.difference(Direction::Worse, tests).is_some()
-            };
-            let difference = |direction| scan.can_differ().then(|| scan.difference(direction, tests)).flatten();
-            let (worse, better) = (difference(Direction::Worse), difference(Direction::Better));
-            let is_regression = worse.is_some() && limit_percent.is_some_and(exceeds);
-            let has_enough_runs = worse.or(better).is_some() || scan.has_enough_runs(tests);
-            cell.verdict = Some(Verdict { worse, better, has_enough_runs, is_regression });
-        }
+fn test_row(row: &mut Row<'_>, tests: u64, limit_percent: Option<u64>) {
+    let (first, scans) = (row.cells[0].distribution, row.scans());
+    for (cell, scan) in row.cells[1..].iter_mut().zip(scans) {
+        let (Some(first), Some(later), Some(scan)) = (first, cell.distribution, scan) else { continue };
+        let exceeds = |percent| {
+            let raised = Scan::with_allowance(&first.counts, &later.counts, percent);
+            raised.difference(Direction::Worse, tests).is_some()
+        };
+        let difference = |direction| scan.can_differ().then(|| scan.difference(direction, tests)).flatten();
+        let (worse, better) = (difference(Direction::Worse), difference(Direction::Better));
+        let is_regression = worse.is_some() && limit_percent.is_some_and(exceeds);
+        let has_enough_runs = worse.or(better).is_some() || scan.has_enough_runs(tests);
+        cell.verdict = Some(Verdict { worse, better, has_enough_runs, is_regression });
     }
-    tests
 }
 
 /// With more scenarios, a reader first sees only the rows with a difference.

@@ -2,16 +2,22 @@
 
 use crate::outcome::Exit;
 use crate::report::comparison::compared::Compared;
-use crate::report::comparison::row::{Row, Size};
+use crate::report::comparison::row::{Row, Size, Verdict};
 use crate::report::comparison::scan::{Difference, Direction};
 use crate::report::comparison::side::{Side, letter};
 use crate::report::comparison::splits::CERTAIN;
 use crate::report::schema::compare::{CellLine, CompareOutput, DifferenceLine, RowLine, SideLine, probability};
 use crate::report::schema::pretty;
+use crate::report::schema::values::PairLine;
 
 /// The text of the JSON object. `page` is the path of the page, if it was written.
 pub(crate) fn render(compared: &Compared<'_>, page: Option<String>, exit: Exit) -> String {
-    pretty(&CompareOutput {
+    pretty(&output(compared, page, exit))
+}
+
+/// The same object, to be part of another one.
+pub(crate) fn output(compared: &Compared<'_>, page: Option<String>, exit: Exit) -> CompareOutput {
+    CompareOutput {
         max_regression_percent: compared.limit_percent,
         method: compared.method(),
         notes: compared.notes.clone(),
@@ -20,7 +26,26 @@ pub(crate) fn render(compared: &Compared<'_>, page: Option<String>, exit: Exit) 
         sides: compared.sides.iter().enumerate().map(side_line).collect(),
         tests: compared.tests,
         verdict: exit,
-    })
+    }
+}
+
+/// A line for every two sides of a comparison of all pairs.
+pub(crate) fn pairs(compared: &Compared<'_>) -> Vec<PairLine> {
+    let line = |(first, later): (usize, usize)| {
+        let rows_with = |difference: fn(Verdict) -> Option<Difference>| {
+            let has_it =
+                |&row: &usize| compared.rows[row].cells[later].against_earlier[first].and_then(difference).is_some();
+            (0..compared.rows.len()).filter(has_it).collect()
+        };
+        PairLine {
+            contrast: compared.contrast((first, later)),
+            first: letter(first),
+            later: letter(later),
+            later_is_better: rows_with(|verdict| verdict.better),
+            later_is_worse: rows_with(|verdict| verdict.worse),
+        }
+    };
+    compared.pairs_of_sides().map(line).collect()
 }
 
 fn side_line((position, side): (usize, &Side)) -> SideLine {

@@ -1,4 +1,4 @@
-//! The availability of several sweeps, compared: the result of `kraftbed compare`.
+//! The availability of several sweeps, compared: the result of `kraftbed compare`, and of a sweep with several values.
 //!
 //! Each sweep is a *side*, named by a letter. Every later side is compared with the first one, A.
 //!
@@ -6,6 +6,7 @@
 //! |---|---|
 //! | [`side`] | the parts of a `sweep.json` that a comparison needs |
 //! | [`compared`] | the verdicts, the conclusions and the exit code |
+//! | [`contrast`] | the verdicts on every two sides, for a sweep with several values |
 //! | `pairs` | the scenarios that the sides have in common |
 //! | `obstacle` | the reasons why two distributions are not alike |
 //! | `row` | one figure of one scenario, and its verdicts in words |
@@ -14,6 +15,7 @@
 
 mod chart;
 pub(crate) mod compared;
+pub(crate) mod contrast;
 pub(crate) mod json;
 pub(crate) mod obstacle;
 pub(crate) mod page;

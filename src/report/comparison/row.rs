@@ -24,10 +24,12 @@ pub(super) struct Cell<'a> {
     pub obstacle: Option<Obstacle>,
     /// `None` for the first side, with an obstacle, and if this side or the first one lacks the distribution.
     pub verdict: Option<Verdict>,
+    /// The same against each earlier side, if all pairs are compared. Otherwise it is empty.
+    pub against_earlier: Vec<Option<Verdict>>,
 }
 
 /// How a later side compares with the first one. It can be both worse and better, in different parts of the distribution.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(super) struct Verdict {
     pub worse: Option<Difference>,
     pub better: Option<Difference>,
@@ -45,11 +47,19 @@ pub(super) struct Size {
     pub later: u64,
 }
 
+impl Verdict {
+    /// Whether the side is worse or better beyond chance.
+    pub fn differs(&self) -> bool {
+        self.worse.or(self.better).is_some()
+    }
+}
+
 impl Row<'_> {
     /// Whether a side differs beyond chance, or lacks a figure that another side has.
     pub fn is_notable(&self) -> bool {
-        let differs = |verdict: &Verdict| verdict.worse.or(verdict.better).is_some();
-        self.cells.iter().any(|cell| cell.distribution.is_none() || cell.verdict.as_ref().is_some_and(differs))
+        let differs =
+            |cell: &Cell<'_>| cell.against_earlier.iter().chain([&cell.verdict]).flatten().any(Verdict::differs);
+        self.cells.iter().any(|cell| cell.distribution.is_none() || differs(cell))
     }
 
     /// The texts of a side's cell under [`COLUMNS`].

@@ -32,6 +32,19 @@ pub(crate) struct Side {
     pub name: String,
     pub(super) scenarios: BTreeMap<String, Sample>,
     pub(super) keys: Keys,
+    /// Only in the comparison that a sweep with several values makes.
+    pub(super) chosen: Option<ChosenValues>,
+}
+
+/// The values by which a side differs from the others.
+#[derive(Debug)]
+pub(crate) struct ChosenValues {
+    /// Each as `KEY=VALUE`.
+    pub set: Vec<String>,
+    /// The values without their keys.
+    pub values: String,
+    /// The link from the page of the comparison to that of the sweep.
+    pub page: String,
 }
 
 /// The keys of `sweep.json` that a comparison reads.
@@ -91,7 +104,25 @@ impl Side {
         if let Some((scenario, _)) = scenarios.iter().find(|(_, it)| !it.figures.values().all(has_possible_counts)) {
             return Err(SideError::WrongCounts { scenario: scenario.clone() });
         }
-        Ok(Side { name, scenarios, keys })
+        Ok(Side { name, scenarios, keys, chosen: None })
+    }
+
+    /// The same side, which the output names by these values.
+    pub fn with_values(self, chosen: ChosenValues) -> Side {
+        Side { chosen: Some(chosen), ..self }
+    }
+
+    /// Its name in the list of sides.
+    pub(super) fn title(&self) -> String {
+        self.chosen.as_ref().map_or_else(|| self.name.clone(), |chosen| chosen.set.join(", "))
+    }
+
+    /// Its name in a table: the letter of its position, and its values if they are short.
+    pub(super) fn label(&self, position: usize) -> String {
+        match self.chosen.as_ref().filter(|chosen| chosen.values.len() <= LABEL_BYTES_MAX) {
+            Some(chosen) => format!("{} ({})", letter(position), chosen.values),
+            None => letter(position).to_string(),
+        }
     }
 
     /// The build of kraftbed that made the sweep.
@@ -112,7 +143,9 @@ impl Side {
         parts.extend(keys.core_builds.iter().map(CoreBuild::code));
         parts
             .extend((keys.core_builds.is_empty() && keys.options.core.is_none()).then(|| "kraftbed's node".to_owned()));
-        parts.extend(keys.options.words().strip_prefix(' ').map(str::to_owned));
+        let mut options = keys.options.clone();
+        options.set.retain(|given| self.chosen.iter().all(|chosen| !chosen.set.contains(given)));
+        parts.extend(options.words().strip_prefix(' ').map(str::to_owned));
         parts.extend(all.iter().any(|other| other.keys.program != keys.program).then(|| self.program()));
         parts.join("; ")
     }
@@ -149,4 +182,6 @@ pub(crate) fn letter(side: usize) -> char {
 }
 
 /// The page has so many kinds of line.
-pub(crate) const SIDES_MAX: usize = 8;
+pub(crate) const SIDES_MAX: usize = 12;
+
+const LABEL_BYTES_MAX: usize = 24;

@@ -91,7 +91,8 @@ pub struct RunFlags {
     #[flag("--set", Shards, Baseline)]
     #[arg(long, value_name = "KEY=VALUE", value_parser = values::key_and_value)]
     #[arg(help = "Give a key of the scenario this value, as in settings.fetch_timeout=1s or steps.0.at=3s. VALUE is JSON, or \
-        else a string. May be given several times. The names of the result's default folders then end in -set-HASH.")]
+        else a string. May be given several times. The names of the result's default folders then end in -set-HASH. \
+        `sweep` compares several values on the same seeds, as in settings.fetch_timeout=2s,1s.")]
     pub set: Vec<String>,
     /// Each `--plant`.
     #[flag("--plant", Shards, KeptFile)]

@@ -6,6 +6,7 @@
 //! | [`run::RunOutput`] | `run --output-format json` |
 //! | [`sweep::SweepFile`] | `sweep.json` |
 //! | [`sweep::SweepOutput`] | `sweep --output-format json` |
+//! | [`values::ValuesOutput`] | the same with several values in `--set` |
 //! | [`history::HistoryVerdict`] | `linearizability.json` |
 //! | [`history::CheckOutput`] | `check --output-format json` |
 //! | [`hunt::HuntOutput`] | `hunt --output-format json` |
@@ -42,6 +43,7 @@ mod seeds;
 pub(crate) mod shards;
 pub(crate) mod sweep;
 pub(crate) mod torture;
+pub(crate) mod values;
 pub(crate) mod warnings;
 
 use std::fmt;

@@ -36,6 +36,7 @@ const SECTIONS: &[(&str, &[&str])] = &[
     ),
     ("The output of shrink and keep", &["report/schema/searches"]),
     ("The output of compare", &["report/schema/compare"]),
+    ("The output of a sweep with several values", &["report/schema/values"]),
     ("The output of hunt", &["report/schema/hunt"]),
     ("The output of list", &["report/schema/list", "campaign/known/entry"]),
     ("The output of bench", &["report/schema/bench"]),
@@ -47,6 +48,7 @@ const SECTIONS: &[(&str, &[&str])] = &[
 const CHOICES: &[(&str, &str)] = &[
     ("Category", "junit/run"),
     ("Component", "campaign/known/assessment"),
+    ("Contrast", "report/comparison/contrast"),
     ("CureEffect", "campaign/known/cures"),
     ("Evidence", "campaign/known/assessment"),
     ("Figure", "report/availability/figure"),
