@@ -42,8 +42,15 @@ impl<Cluster: ClusterState> Conditions<'_, Cluster> {
             && condition.elapsed.is_none_or(|elapsed| cluster.now().since(armed.at) >= elapsed)
     }
 
-    /// The nodes of a target that needs no draw. `None` if the target needs a leader, and no node leads.
-    pub(super) fn nodes_of(&self, target: &Target) -> Option<Vec<HostId>> {
+    /// [`Self::hosts_of`] without the clients of regions.
+    fn nodes_of(&self, target: &Target) -> Option<Vec<HostId>> {
+        let mut hosts = self.hosts_of(target)?;
+        hosts.retain(|host| host.index() < self.cluster.node_count());
+        Some(hosts)
+    }
+
+    /// The hosts of a target that needs no draw. `None` if the target needs a leader, and no node leads.
+    pub(super) fn hosts_of(&self, target: &Target) -> Option<Vec<HostId>> {
         let voters = self.cluster.voters().iter().copied();
         let nodes = 0..self.cluster.node_count() as u32;
         Some(match target {
@@ -58,13 +65,14 @@ impl<Cluster: ClusterState> Conditions<'_, Cluster> {
             Target::Majority => voters.take(self.cluster.majority()).collect(),
             Target::Id(id) => nodes.contains(id).then_some(HostId(*id)).into_iter().collect(),
             Target::Name(name) => self.progress.names.get(name).cloned().unwrap_or_default(),
-            Target::List(targets) => targets.iter().map(|it| self.nodes_of(it)).collect::<Option<Vec<_>>>()?.concat(),
+            Target::List(targets) => targets.iter().map(|it| self.hosts_of(it)).collect::<Option<Vec<_>>>()?.concat(),
             Target::Clients(numbers) => {
                 let is_meant = |number: &u32| numbers.is_empty() || numbers.contains(number);
                 let clients = 0..self.cluster.client_count() as u32;
                 clients.filter(is_meant).map(|number| HostId(nodes.end + number)).collect()
             }
-            Target::Any(from) => self.nodes_of(from)?,
+            Target::Any(from) => self.hosts_of(from)?,
+            Target::RegionOf(of) => self.progress.regions_of(&self.hosts_of(of)?),
         })
     }
 

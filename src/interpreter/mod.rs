@@ -11,6 +11,7 @@
 //! | [`conditions`] | the conditions for which steps wait |
 //! | [`targets`] | the nodes that a step means |
 //! | [`orders`] | the orders, and the links that they concern |
+//! | [`routes`] | the time that distance and bandwidth add to messages |
 //! | [`words`] | hosts and faults in the words of the trace |
 //! | [`demands`] | the keys of `expect`: leader changes and outages |
 //! | [`measurement`] | the clients whose availability a run measures |
@@ -24,6 +25,7 @@ pub(crate) mod demands;
 pub(crate) mod measurement;
 pub(crate) mod orders;
 pub(crate) mod progress;
+pub(crate) mod routes;
 pub(crate) mod steps;
 pub(crate) mod targets;
 pub(crate) mod words;

@@ -1,14 +1,15 @@
 //! The progress of a scenario's steps, and the values with which their conditions are compared.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::ids::Offset;
 use crate::interpreter::HostId;
 use crate::interpreter::cluster::ClusterState;
 use crate::interpreter::conditions::Conditions;
+use crate::interpreter::routes::hosts_of;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::Trigger;
+use crate::scenario::script::{Target, Trigger};
 use crate::sort::IntoMap;
 use crate::time::Instant;
 
@@ -18,8 +19,12 @@ pub(crate) struct Progress {
     pub(super) next: usize,
     steps: usize,
     pub(super) armed: Armed,
-    /// The nodes of each role, and those that steps have named.
+    /// The hosts of each role and region, and those that steps have named.
     pub(super) names: BTreeMap<String, Vec<HostId>>,
+    /// The nodes and clients of each region.
+    regions: Vec<Vec<HostId>>,
+    /// The names that stand for whole regions.
+    region_names: BTreeSet<String>,
     /// The partition whose leader each step means by `leader`, by the index of the step.
     partitions: BTreeMap<usize, String>,
     /// The largest high watermark that each node has reached.
@@ -46,11 +51,16 @@ impl Progress {
     pub fn new(plan: &Plan) -> Progress {
         let nodes = plan.node_count() as usize;
         let partitions = plan.steps.iter().enumerate().filter_map(|(index, it)| Some((index, it.leader_of.clone()?)));
+        let roles = plan.roles_with_ids().map(|(role, ids)| (role.name.clone(), ids.map(HostId).collect()));
+        let regions = Vec::from_iter(plan.regions.iter().map(|region| hosts_of(plan, region)));
+        let region_names = plan.regions.iter().map(|region| region.name.clone());
         Progress {
             next: 0,
             steps: plan.steps.len(),
             armed: Armed::default(),
-            names: plan.roles_with_ids().map(|(role, ids)| (role.name.clone(), ids.map(HostId).collect())).into_map(),
+            names: roles.chain(region_names.clone().zip(regions.clone())).into_map(),
+            regions,
+            region_names: region_names.collect(),
             partitions: partitions.collect(),
             high_watermarks: vec![Offset::ZERO; nodes],
             log_ends: vec![Offset::ZERO; nodes],
@@ -65,6 +75,31 @@ impl Progress {
         *largest = (*largest).max(high_watermark.unwrap_or_default());
         self.log_ends[host.index()] = log_end;
         self.log_end = self.log_end.max(log_end);
+    }
+
+    /// Gives a name to the hosts that this target has at present.
+    pub(super) fn bind(&mut self, name: &str, target: &Target, hosts: Vec<HostId>) {
+        match self.is_region(target) {
+            true => self.region_names.insert(name.to_owned()),
+            false => self.region_names.remove(name),
+        };
+        self.names.insert(name.to_owned(), hosts);
+    }
+
+    /// Whether a target has a whole region, and so its clients.
+    pub(super) fn is_region(&self, target: &Target) -> bool {
+        match target {
+            Target::RegionOf(_) => true,
+            Target::Name(name) => self.region_names.contains(name),
+            Target::List(targets) => targets.iter().any(|target| self.is_region(target)),
+            _ => false,
+        }
+    }
+
+    /// The hosts of all regions that have one of these hosts.
+    pub(super) fn regions_of(&self, hosts: &[HostId]) -> Vec<HostId> {
+        let is_meant = |region: &&Vec<HostId>| hosts.iter().any(|host| region.contains(host));
+        self.regions.iter().filter(is_meant).flatten().copied().collect()
     }
 
     /// A step has acted. The conditions of the next one count from here.

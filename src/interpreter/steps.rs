@@ -10,7 +10,8 @@ use crate::interpreter::conditions::Conditions;
 use crate::interpreter::orders::{Between, Goal, Link, Order, Timing, pairs};
 use crate::interpreter::progress::SCRIPT_POLL;
 use crate::interpreter::targets::{
-    Taken, resolve, resolve_each, resolve_pair, resolve_partition, resolve_sorted, resolve_victims, turns_of,
+    Taken, all_hosts, resolve, resolve_each, resolve_hosts, resolve_nodes, resolve_pair, resolve_partition,
+    resolve_sorted, resolve_victims, turns_of,
 };
 use crate::interpreter::words::named;
 use crate::outcome::missed::MissCause;
@@ -76,7 +77,7 @@ fn bind_names(driver: &mut impl Driver, step: &Step) {
         let hosts = resolve(driver, target, &taken);
         driver.on_name(name, &hosts);
         taken.add(&hosts);
-        driver.progress_mut().names.insert(name.clone(), hosts);
+        driver.progress_mut().bind(name, target, hosts);
     }
 }
 
@@ -90,7 +91,7 @@ fn act(driver: &mut impl Driver, action: &Action) {
         }
         Action::Heal => driver.carry_out(Order::Heal { hosts: None }),
         Action::HealNodes(target) => {
-            let hosts = Some(resolve_victims(driver, target));
+            let hosts = Some(resolve_hosts(driver, target));
             driver.carry_out(Order::Heal { hosts });
         }
         Action::HealLinks(pairs) => heal_links(driver, pairs),
@@ -164,7 +165,7 @@ fn finds_none(cluster: &impl ClusterState, action: &Action, nodes: &[HostId]) ->
 
 fn move_nodes(driver: &mut impl Driver, nodes: &Target, to: Option<&Target>) {
     let nodes = resolve_victims(driver, nodes);
-    let addresses = to.map(|to| resolve(driver, to, &Taken::all(&nodes)));
+    let addresses = to.map(|to| resolve_nodes(driver, to, &Taken::all(&nodes)));
     if addresses.as_ref().is_some_and(|addresses| addresses.len() < nodes.len()) {
         driver.miss(MissCause::Text, "`to` has too few nodes, so a node moves to a new address".to_owned());
     }
@@ -206,6 +207,12 @@ fn cut(driver: &mut impl Driver, action: &Action, lasting: Option<Duration>) {
                 let groups = resolve_pair(driver, pair, &mut earlier);
                 links.extend(cut_between(driver, kind, groups));
             }
+        }
+        // The hosts of a region still reach each other.
+        Action::Isolate(target) if driver.progress().is_region(target) => {
+            let inside = resolve_hosts(driver, target);
+            let outside = all_hosts(driver.cluster()).into_iter().filter(|host| !inside.contains(host)).collect();
+            links.extend(cut_between(driver, Fault::Cut, [inside, outside]));
         }
         Action::Isolate(target) => {
             for host in resolve_victims(driver, target) {
@@ -250,7 +257,9 @@ fn earlier_cut_within(cluster: &impl ClusterState, groups: &[Vec<HostId>]) -> Op
 fn impair_links(driver: &mut impl Driver, impairment: Impairment, targets: &[(Target, Target)]) {
     let (mut all, mut earlier) = (Vec::new(), BTreeSet::new());
     for pair in targets {
-        let groups = resolve_pair(driver, pair, &mut earlier);
+        let mut groups = resolve_pair(driver, pair, &mut earlier);
+        // Only cuts hit the clients of a region.
+        groups.iter_mut().for_each(|group| group.retain(|host| host.index() < driver.cluster().node_count()));
         let links = Vec::from_iter(pairs(&groups).map(|(one, other)| (one.min(other), one.max(other))));
         if links.is_empty() {
             let [these, those] = groups.map(|group| named(&group, driver.cluster().node_count()));

@@ -15,6 +15,8 @@ use crate::sort::Sort;
 pub(super) struct Taken {
     for_any: BTreeSet<HostId>,
     for_rest: BTreeSet<HostId>,
+    /// Whether one of those parts is a region. Then `rest` has clients, too.
+    has_region: bool,
 }
 
 /// The order in which targets get their nodes, because the later ones leave out the nodes of the earlier ones.
@@ -53,7 +55,8 @@ pub(super) fn resolve_pair(
     let (targets, mut ends) = ([one, other], [Vec::new(), Vec::new()]);
     for end in if turn_of(one, &Turns::new()) > turn_of(other, &Turns::new()) { [1, 0] } else { [0, 1] } {
         let for_any = if let [only] = ends[1 - end][..] { BTreeSet::from([only]) } else { BTreeSet::new() };
-        ends[end] = resolve(driver, targets[end], &Taken { for_any, for_rest: earlier.clone() });
+        let has_region = driver.progress().is_region(targets[1 - end]);
+        ends[end] = resolve(driver, targets[end], &Taken { for_any, for_rest: earlier.clone(), has_region });
         earlier.extend(&ends[end]);
     }
     ends
@@ -64,6 +67,7 @@ pub(super) fn resolve_each(driver: &mut impl Driver, targets: &[Target], taken: 
     let (mut taken, mut resolved) = (taken.clone(), vec![Vec::new(); targets.len()]);
     let mut turns = Vec::from_iter(targets.iter().map(|target| turn_of(target, &Turns::new())).zip(0..));
     turns.sort_stable();
+    taken.has_region |= targets.iter().any(|target| driver.progress().is_region(target));
     for (_, index) in turns {
         resolved[index] = resolve(driver, &targets[index], &taken);
         taken.add(&resolved[index]);
@@ -89,7 +93,17 @@ pub(super) fn resolve_partition(driver: &mut impl Driver, targets: &[Target]) ->
 
 /// The nodes on which an action acts. Without any, the step has missed.
 pub(super) fn resolve_victims(driver: &mut impl Driver, target: &Target) -> Vec<HostId> {
+    let nodes = resolve_nodes(driver, target, &Taken::default());
+    expect_some(driver, nodes)
+}
+
+/// The same with the clients of the target.
+pub(super) fn resolve_hosts(driver: &mut impl Driver, target: &Target) -> Vec<HostId> {
     let hosts = resolve(driver, target, &Taken::default());
+    expect_some(driver, hosts)
+}
+
+fn expect_some(driver: &mut impl Driver, hosts: Vec<HostId>) -> Vec<HostId> {
     if hosts.is_empty() {
         driver.miss(MissCause::StateOfRun, "the target of the step is no node at this time".to_owned());
     }
@@ -98,23 +112,47 @@ pub(super) fn resolve_victims(driver: &mut impl Driver, target: &Target) -> Vec<
 
 /// The nodes of a target, ascending.
 pub(super) fn resolve_sorted(driver: &mut impl Driver, target: &Target) -> Vec<HostId> {
-    let mut hosts = resolve(driver, target, &Taken::default());
+    let mut hosts = resolve_nodes(driver, target, &Taken::default());
     hosts.sort_stable();
     hosts
 }
 
-/// The nodes of a target at this time, each once, in the order of the text.
+/// [`resolve`] without the clients of regions.
+pub(super) fn resolve_nodes(driver: &mut impl Driver, target: &Target, taken: &Taken) -> Vec<HostId> {
+    let mut hosts = resolve(driver, target, taken);
+    hosts.retain(|host| host.index() < driver.cluster().node_count());
+    hosts
+}
+
+/// The nodes and the clients of the workload, ascending.
+pub(super) fn all_hosts(cluster: &impl ClusterState) -> Vec<HostId> {
+    (0..(cluster.node_count() + cluster.client_count()) as u32).map(HostId).collect()
+}
+
+/// The hosts of a target at this time, each once, in the order of the text. A region has its nodes and its clients.
 pub(super) fn resolve(driver: &mut impl Driver, target: &Target, taken: &Taken) -> Vec<HostId> {
     match target {
         Target::Any(from) => {
-            let mut hosts = resolve(driver, from, taken);
+            let taken = &Taken { has_region: false, ..taken.clone() };
+            let mut hosts = match driver.progress().is_region(from) {
+                true => resolve_nodes(driver, from, taken),
+                false => resolve(driver, from, taken),
+            };
             hosts.retain(|host| !taken.for_any.contains(host));
             match hosts.is_empty() {
                 true => hosts,
                 false => vec![hosts[driver.draw(hosts.len())]],
             }
         }
-        Target::Rest => driver.cluster().nodes().filter(|host| !taken.for_rest.contains(host)).collect(),
+        Target::Rest => {
+            let cluster = driver.cluster();
+            let all = if taken.has_region { all_hosts(cluster) } else { cluster.nodes().collect() };
+            all.into_iter().filter(|host| !taken.for_rest.contains(host)).collect()
+        }
+        Target::RegionOf(of) => {
+            let nodes = resolve_nodes(driver, of, taken);
+            driver.progress().regions_of(&nodes)
+        }
         Target::List(targets) => {
             let mut hosts = Vec::new();
             for host in resolve_each(driver, targets, taken).concat() {
@@ -141,7 +179,7 @@ fn named_singly(driver: &impl Driver, target: &Target) -> Vec<HostId> {
 }
 
 fn fixed_nodes(driver: &impl Driver, target: &Target) -> Option<Vec<HostId>> {
-    Conditions { cluster: driver.cluster(), progress: driver.progress() }.nodes_of(target)
+    Conditions { cluster: driver.cluster(), progress: driver.progress() }.hosts_of(target)
 }
 
 /// The turn of each name of a `let`. A target with an earlier name of the same `let` gets its nodes after that name.
@@ -157,6 +195,7 @@ fn turn_of(target: &Target, of_names: &Turns<'_>) -> Turn {
     match target {
         Target::Rest => Turn::Rest,
         Target::Any(from) => turn_of(from, of_names).max(Turn::Any),
+        Target::RegionOf(of) => turn_of(of, of_names),
         Target::List(targets) => targets.iter().map(|target| turn_of(target, of_names)).max().unwrap_or(Turn::Fixed),
         Target::Name(name) => of_names.get(name.as_str()).copied().unwrap_or(Turn::Fixed),
         _ => Turn::Fixed,

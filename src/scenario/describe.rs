@@ -43,8 +43,9 @@ impl Plan {
         if !self.cores.is_empty() {
             write_line(f, "core", &self.core_words())?;
         }
-        let settings: Vec<String> = SETTINGS
-            .iter()
+        let settings: Vec<String> = self
+            .settings
+            .listed()
             .map(|setting| format!("{} {}", setting.name, setting.show((setting.read)(&self.settings))))
             .collect();
         write_line(f, "settings", &settings.join(", "))?;
@@ -125,7 +126,7 @@ impl Plan {
         lines.iter().filter(|(_, text)| !text.is_empty()).try_for_each(|(subject, text)| write_line(f, subject, text))
     }
 
-    /// A line for each of these that differs from its default: timeouts of nodes, roles, upgrade, dense faults, snapshots, quorum, power losses.
+    /// A line for each of these that differs from its default: timeouts of nodes, roles, regions, upgrade, dense faults, snapshots, quorum, power losses.
     fn describe_features(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (node, timeouts) in self.node_settings.in_words() {
             write_line(f, &format!("n{node}"), &timeouts)?;
@@ -133,6 +134,9 @@ impl Plan {
         for (role, ids) in self.roles_with_ids() {
             let nodes = Vec::from_iter(ids.map(|id| format!("n{id}"))).join(" ");
             write_line(f, "role", &format!("{} on {nodes}: {}", role.name, role.core))?;
+        }
+        for region in &self.regions {
+            write_line(f, "region", &self.region_in_words(region))?;
         }
         if let Some(Upgrade { to, after }) = &self.upgrade {
             let (to, after) = (plain::line(to), show_duration(*after));

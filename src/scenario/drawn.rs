@@ -11,6 +11,7 @@ use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
+use crate::scenario::regions::Region;
 use crate::scenario::roles::Role;
 use crate::scenario::script::{Action, Condition, Step};
 use crate::scenario::settings::Settings;
@@ -33,6 +34,8 @@ pub struct Plan {
     pub observers: u32,
     /// The nodes beside the cluster; their ids follow those of the observers.
     pub roles: Vec<Role>,
+    /// The places of all nodes and clients. Without any, they share one place.
+    pub regions: Vec<Region>,
     pub quorum: QuorumKeys,
     /// The nodes that are played by another core than ours, each with the name or the command of its core.
     pub cores: BTreeMap<u32, String>,

@@ -126,7 +126,7 @@ impl<'a> Finder<'a> {
                 Some("the workload has no clients")
             }
             Target::Name(name) => self.empty_names.get(name.as_str()).copied(),
-            Target::Any(of) => self.target(of),
+            Target::Any(of) | Target::RegionOf(of) => self.target(of),
             Target::List(targets) => targets.iter().map(|it| self.target(it)).reduce(Option::and).flatten(),
             _ => None,
         }

@@ -23,6 +23,7 @@ pub const SCENARIO: &[&str] = &[
     "core",
     "core_settings",
     "roles",
+    "regions",
     "upgrade",
     "settings",
     "node_settings",
@@ -52,6 +53,11 @@ pub const SCENARIO: &[&str] = &[
 ];
 
 pub(crate) const ROLE: &[&str] = &["nodes", "core"];
+
+pub(crate) const REGION: &[&str] = &["nodes", "clients", "to"];
+
+/// An entry of a region's `to`, if it is an object.
+pub(crate) const ROUTE: &[&str] = &["latency", "bandwidth"];
 
 pub(crate) const KEPT: &[&str] = &["failure", "found_in", "failed", "tried", "runs"];
 

@@ -17,6 +17,7 @@
 //!
 //! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against `keys`.
 
+pub(crate) mod bandwidth;
 pub(crate) mod combinations;
 pub(crate) mod core_settings;
 pub(crate) mod decisions;
@@ -38,6 +39,7 @@ pub(crate) mod overrides;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
 pub(crate) mod reader;
+pub(crate) mod regions;
 mod repeats;
 pub(crate) mod roles;
 pub(crate) mod scenario;

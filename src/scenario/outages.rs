@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::history::availability::THRESHOLD;
 use crate::scenario::drawn::Plan;
 use crate::scenario::reader::{DAY, Object, Reader};
+use crate::scenario::regions::Members;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Step};
 use crate::scenario::{Fault, ScenarioError};
@@ -26,9 +27,15 @@ impl Plan {
         let distance = self.distances().map(|delay| Duration::from_nanos(delay.by.1.unsigned_abs())).max();
         // Beyond the fetch timeout, no quorum is healthy.
         let round_trip = |one_way: Duration| (one_way * 2).min(self.settings.fetch_timeout);
-        let to_client = round_trip(self.settings.latency.1);
-        let to_peer = round_trip(self.settings.latency.1 + distance.unwrap_or_default());
-        let needed = to_client * CLIENT_ROUND_TRIPS + to_peer * PEER_ROUND_TRIPS + self.settings.sync.1 * SYNCS;
+        let one_way = |to| self.settings.latency.1 + self.longest_distance(to);
+        let to_client = round_trip(one_way(Members::Clients));
+        let to_peer = round_trip(one_way(Members::Nodes) + distance.unwrap_or_default());
+        let value_bytes = self.workload.iter().map(|work| work.value_bytes as u64).max().unwrap_or(0);
+        let transfers = self.lowest_bandwidth().map(|lowest| lowest.time_for(value_bytes * TRANSFERS));
+        let needed = to_client * CLIENT_ROUND_TRIPS
+            + to_peer * PEER_ROUND_TRIPS
+            + self.settings.sync.1 * SYNCS
+            + transfers.unwrap_or_default().min(self.settings.fetch_timeout);
         let tenths = needed.as_millis().div_ceil(100) as u64;
         Duration::from_millis(tenths * 100).max(THRESHOLD)
     }
@@ -69,5 +76,8 @@ const PEER_ROUND_TRIPS: u32 = 3;
 
 /// The leader and a follower may each have to finish another sync first.
 const SYNCS: u32 = 4;
+
+/// A value goes to the leader, to its disk, to a follower, and to that disk.
+const TRANSFERS: u64 = 4;
 
 const ELECTION_ROUNDS: u32 = 4;

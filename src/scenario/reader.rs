@@ -279,7 +279,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The two ends of a value that may be a range; the same twice when it is none.
-    fn ends<T: PartialOrd + Copy>(
+    pub(super) fn ends<T: PartialOrd + Copy>(
         &self,
         node: &Node<'a>,
         expected: &str,

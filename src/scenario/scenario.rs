@@ -7,6 +7,7 @@ use std::time::Duration;
 use crate::check::kinds;
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
+use crate::scenario::bandwidth::Bandwidth;
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
@@ -28,7 +29,7 @@ use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::sweep_keys::{SweepKeys, Turns};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
-use crate::scenario::{Fault, core_settings, keys, repeats, roles, voter_rules};
+use crate::scenario::{Fault, bandwidth, core_settings, keys, regions, repeats, roles, voter_rules};
 use crate::sort::IntoMap;
 
 pub use crate::scenario::workload::CLIENTS_MAX;
@@ -363,7 +364,9 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let takes_losses = beyond_budget || dense.backup || QuorumKeys::is_always_dynamic(reader, &object)?;
     let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget: takes_losses };
     let roles = optional(&object, "roles", Vec::new(), |node| roles::read(reader, node, voters + observers))?;
-    let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
+    let hosts = regions::Cluster { nodes: voters + observers + roles::node_count(&roles), clients, roles: &roles };
+    let regions = optional(&object, "regions", Vec::new(), |node| regions::read(reader, node, &hosts))?;
+    let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles).with_regions(&regions);
     let settings = optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?;
     let own_settings = |node: Node<'_>| NodeSettings::read(reader, &node, &settings, voters + observers);
     let snapshot_keys = |settings: Object<'_>| SnapshotKeys::read(reader, &settings, voters + observers);
@@ -376,6 +379,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         voters,
         observers,
         roles,
+        regions,
         cores: optional(&object, "core", BTreeMap::new(), |node| read_cores(reader, node, voters + observers))?,
         node_settings: object.get("node_settings").map(own_settings).transpose()?.unwrap_or_default(),
         settings,
@@ -446,6 +450,10 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
         let expected = "only steps that cut, heal, kill, crash, restart or change the voters";
         return Err(reader.refuse(&reader.require(object, "faults")?, "tight bounds beside other faults", expected));
     }
+    if plan.dense.tight_bounds && (!plan.regions.is_empty() || plan.lowest_bandwidth().is_some()) {
+        let (found, expected) = ("tight bounds beside regions or a bandwidth", "a local network, for which they hold");
+        return Err(reader.refuse(&reader.require(object, "faults")?, found, expected));
+    }
     let has_swarm = object.get("faults").is_some_and(|faults| match &faults.value.shape {
         Shape::Object(members) => members.iter().any(|member| member.name == "swarm"),
         _ => false,
@@ -500,6 +508,10 @@ fn read_settings(reader: &Reader<'_>, node: &Node<'_>) -> Result<Settings, Scena
             Unit::Bytes => {
                 let size = reader.size(&node, least, most)?;
                 (size, size)
+            }
+            Unit::Bandwidth => {
+                let bytes = bandwidth::read(reader, &node)?.map_or(0, Bandwidth::bytes_per_second);
+                (bytes, bytes)
             }
             Unit::PartsPerMillion | Unit::Count => {
                 let number = reader.number(&node, least, most)?;

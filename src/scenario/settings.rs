@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::log::producers::PRODUCERS_MAX;
+use crate::scenario::bandwidth::{BYTES_PER_SECOND_MAX, Bandwidth, UNLIMITED};
 use crate::scenario::text::show_duration;
 
 /// Timeouts, sizes and limits of every node and of the world.
@@ -28,6 +29,10 @@ pub struct Settings {
     /// Half of the reads above 200us return the bytes from the time when they began. Reads that begin after the faults
     /// take at most 200us. If the range reaches 600ms, the reads for the examiner's last request take 600ms.
     pub read: (Duration, Duration),
+    /// Of each direction between two hosts, unless their regions have a bandwidth. `None` is unlimited.
+    pub bandwidth: Option<Bandwidth>,
+    /// Of each node's disk, for writes and reads together. `None` is unlimited.
+    pub disk_bandwidth: Option<Bandwidth>,
     /// Largest drift of a clock, parts per million.
     pub drift_ppm: u32,
     /// Listeners of each node. Clients connect to the last one.
@@ -52,6 +57,8 @@ pub enum Unit {
     /// Nanoseconds, two of them: least and most of something that varies all the time.
     Span,
     Bytes,
+    /// Bytes in a second; 0 is unlimited.
+    Bandwidth,
     PartsPerMillion,
     Count,
 }
@@ -81,7 +88,7 @@ impl Setting {
             Unit::Span => {
                 format!("{} to {}", self.show_one(value.0), self.show_one(value.1))
             }
-            Unit::Bytes | Unit::PartsPerMillion | Unit::Count => value.0.to_string(),
+            Unit::Bytes | Unit::Bandwidth | Unit::PartsPerMillion | Unit::Count => self.show_one(value.0),
         }
     }
 
@@ -89,6 +96,7 @@ impl Setting {
     pub fn show_one(&self, number: u64) -> String {
         match self.unit {
             Unit::Duration | Unit::Span => show_duration(Duration::from_nanos(number)),
+            Unit::Bandwidth => Bandwidth::new(number).map_or_else(|| UNLIMITED.to_owned(), |it| it.to_string()),
             Unit::Bytes | Unit::PartsPerMillion | Unit::Count => number.to_string(),
         }
     }
@@ -112,6 +120,8 @@ impl Default for Settings {
             latency: (Duration::ZERO, Duration::ZERO),
             sync: (Duration::ZERO, Duration::ZERO),
             read: (Duration::ZERO, Duration::ZERO),
+            bandwidth: None,
+            disk_bandwidth: None,
             drift_ppm: 0,
             listeners: 0,
             connections_max: 0,
@@ -139,6 +149,13 @@ impl Settings {
         }
     }
 
+    /// The settings that a header and a resolved scenario list: all but the bandwidths without a limit.
+    pub(super) fn listed(&self) -> impl Iterator<Item = &'static Setting> {
+        SETTINGS
+            .iter()
+            .filter(move |setting| setting.unit != Unit::Bandwidth || (setting.read)(self) != setting.default)
+    }
+
     /// Those that matter if no node has kraftbed's core: the times that a core is told, the network and the disks. The others
     /// have their defaults.
     pub(crate) fn for_other_cores(&self) -> Settings {
@@ -152,6 +169,8 @@ impl Settings {
             latency: self.latency,
             sync: self.sync,
             read: self.read,
+            bandwidth: self.bandwidth,
+            disk_bandwidth: self.disk_bandwidth,
             drift_ppm: self.drift_ppm,
             ..Settings::default()
         }
@@ -268,6 +287,20 @@ pub const SETTINGS: &[Setting] = &[
         ..varying(20, 200)
     },
     Setting {
+        name: LINK_BANDWIDTH,
+        about: "bandwidth of each direction between two hosts, unless their regions have one",
+        read: |settings| bandwidth(settings.bandwidth),
+        write: |settings, (bytes, _)| settings.bandwidth = Bandwidth::new(bytes),
+        ..UNLIMITED_BANDWIDTH
+    },
+    Setting {
+        name: "disk_bandwidth",
+        about: "bandwidth of each disk, for writes and reads together",
+        read: |settings| bandwidth(settings.disk_bandwidth),
+        write: |settings, (bytes, _)| settings.disk_bandwidth = Bandwidth::new(bytes),
+        ..UNLIMITED_BANDWIDTH
+    },
+    Setting {
         name: "drift_ppm",
         about: "largest drift of a clock, parts per million",
         unit: Unit::PartsPerMillion,
@@ -334,6 +367,8 @@ const fn varying(least: u64, most: u64) -> Setting {
     Setting { unit: Unit::Span, default: (least * 1_000, most * 1_000), bounds: (0, 60_000 * MILLISECOND), ..BLANK }
 }
 
+const UNLIMITED_BANDWIDTH: Setting = Setting { unit: Unit::Bandwidth, bounds: (0, BYTES_PER_SECOND_MAX), ..BLANK };
+
 const BLANK: Setting = Setting {
     name: "",
     about: "",
@@ -345,6 +380,7 @@ const BLANK: Setting = Setting {
 };
 
 pub(super) const FETCH_MAX_WAIT: &str = "fetch_max_wait";
+pub(crate) const LINK_BANDWIDTH: &str = "bandwidth";
 const MILLISECOND: u64 = 1_000_000;
 const HOUR: u64 = 3_600_000 * MILLISECOND;
 
@@ -358,6 +394,10 @@ fn span((least, most): (Duration, Duration)) -> (u64, u64) {
 
 fn bytes(bytes: u64) -> (u64, u64) {
     (bytes, bytes)
+}
+
+fn bandwidth(limit: Option<Bandwidth>) -> (u64, u64) {
+    bytes(limit.map_or(0, Bandwidth::bytes_per_second))
 }
 
 fn count(count: usize) -> (u64, u64) {

@@ -11,6 +11,7 @@ use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::names::check_name;
 use crate::scenario::reader::{self, Node, Object, Reader};
+use crate::scenario::regions::Region;
 use crate::scenario::roles::{self, Role};
 use crate::scenario::script::impairment::{Entry, Receiver};
 use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
@@ -25,18 +26,27 @@ pub struct ScriptReader<'a, 'r> {
     nodes: u32,
     /// Names that earlier steps bound.
     names: BTreeSet<String>,
+    /// The names of the regions, which no step may bind.
+    regions: BTreeSet<String>,
 }
 
 impl<'a, 'r> ScriptReader<'a, 'r> {
     /// A script for that many nodes.
     pub fn new(reader: &'r Reader<'a>, cluster: ClusterTraits, nodes: u32) -> ScriptReader<'a, 'r> {
-        ScriptReader { reader, cluster, nodes, names: BTreeSet::new() }
+        ScriptReader { reader, cluster, nodes, names: BTreeSet::new(), regions: BTreeSet::new() }
     }
 
     /// Lets steps name these roles, and their nodes.
     pub(crate) fn with_roles(mut self, roles: &[Role]) -> ScriptReader<'a, 'r> {
         self.nodes += roles::node_count(roles);
         self.names.extend(roles.iter().map(|role| role.name.clone()));
+        self
+    }
+
+    /// Lets steps name these regions.
+    pub(super) fn with_regions(mut self, regions: &[Region]) -> ScriptReader<'a, 'r> {
+        self.regions.extend(regions.iter().map(|region| region.name.clone()));
+        self.names.extend(self.regions.iter().cloned());
         self
     }
 
@@ -64,6 +74,9 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let object = self.reader.open_object(node)?;
         let mut bound = Vec::new();
         for (name, value) in object.entries() {
+            if self.regions.contains(name) {
+                return Err(self.reader.refuse(&value, format!("the name {name:?}"), "a name that no region has"));
+            }
             check_name(self.reader, name, &value)?;
             bound.push((name.to_string(), self.target(&value, Place::Action)?));
             self.names.insert(name.to_string());
@@ -175,6 +188,14 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
                 };
                 let numbers = numbers.iter().map(number);
                 Ok(Target::Clients(numbers.collect::<Result<_, _>>()?))
+            }
+            Shape::Object(members) if members.iter().any(|member| member.name == "region_of") => {
+                let of = self.reader.require(&self.reader.object(node, &["region_of"])?, "region_of")?;
+                if self.regions.is_empty() {
+                    return Err(self.reader.refuse(node, "a region that does not exist", r#"the key "regions""#));
+                }
+                let place = if matches!(place, Place::Condition) { Place::Condition } else { Place::Action };
+                Ok(Target::RegionOf(Box::new(self.target(&of, place)?)))
             }
             Shape::Object(_) => {
                 let object = self.reader.object(node, &["any"])?;
@@ -309,7 +330,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
                 Action::Advertise { nodes: target()?, address }
             }
             "heal" if is_list_of_pairs(&value) => Action::HealLinks(self.pairs(&value, Place::Link)?),
-            "heal" => Action::HealNodes(target()?),
+            "heal" => Action::HealNodes(self.target(&value, Place::Link)?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
         self.timed(action, &object, duration("lasting")?)
@@ -392,7 +413,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             Target::Observers | Target::Rest | Target::Name(_) | Target::Clients(_) => false,
             Target::Id(id) => *id < self.cluster.voters_most.min(2),
             Target::List(targets) => targets.iter().any(|target| self.is_voter(target)),
-            Target::Any(of) => self.is_voter(of),
+            Target::Any(of) | Target::RegionOf(of) => self.is_voter(of),
         }
     }
 

@@ -78,6 +78,7 @@ impl Plan {
             ("observers", Value::number(self.observers.into())),
         ];
         members.extend(self.quorum.member());
+        members.extend(self.regions_member());
         members.push(("settings", settings.with_members(self.quorum.settings())));
         members.extend(self.node_settings.member());
         members.extend([
@@ -130,10 +131,10 @@ fn cores(plan: &Plan) -> Value {
 }
 
 fn settings(settings: &Settings) -> Value {
-    Value::object(SETTINGS.iter().map(|setting| {
+    Value::object(settings.listed().map(|setting| {
         let (least, most) = (setting.read)(settings);
         let value = match setting.unit {
-            Unit::Duration => Value::text(setting.show_one(least)),
+            Unit::Duration | Unit::Bandwidth => Value::text(setting.show_one(least)),
             Unit::Span => Value::list([least, most].map(|nanos| Value::text(setting.show_one(nanos)))),
             Unit::Bytes | Unit::PartsPerMillion | Unit::Count => Value::number(least),
         };
@@ -210,6 +211,7 @@ fn target(of: &Target) -> Value {
         Target::Name(name) => Value::text(&**name),
         Target::List(targets) => Value::list(targets.iter().map(target)),
         Target::Any(of) => Value::object([("any", target(of))]),
+        Target::RegionOf(of) => Value::object([("region_of", target(of))]),
         Target::Clients(numbers) if numbers.is_empty() => Value::text("clients"),
         Target::Clients(numbers) => {
             Value::object([("clients", Value::list(numbers.iter().map(|&number| Value::number(number.into()))))])

@@ -28,6 +28,7 @@ use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::disk::journal::Journal;
 use crate::sim::disk::tree::Tree;
+use crate::time::Instant;
 use crate::trace::EventId;
 
 /// The number of a file on one disk; names come and go, and no file gets the number of another.
@@ -78,6 +79,8 @@ pub struct Disk {
     pub queue: FileQueue,
     /// The operation under way.
     pub current: Option<QueuedOp>,
+    /// With a limited bandwidth: when the disk has moved all bytes that were written or read so far.
+    pub(crate) busy_until: Instant,
     /// While the run is recorded, the event that asked for each disk operation that is not complete.
     pub causes: VecDeque<(DiskSeq, EventId)>,
     /// Only if metadata is kept in order.

@@ -4,11 +4,39 @@ use std::time::Duration;
 
 use crate::node::start::longest_fetch_timeout;
 use crate::scenario::drawn::Plan;
+use crate::scenario::regions::Members;
 use crate::scenario::settings::Settings;
 
 /// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
 pub(crate) fn prompt(plan: &Plan) -> Duration {
-    (timely(plan).1 * 12 + plan.settings.sync.1 * 12).max(PROMPT_AT_LEAST)
+    let distance =
+        if plan.regions.is_empty() { Duration::ZERO } else { longest_distance(plan).min(distance_max(plan)) };
+    local_prompt(plan) + distance * PROMPT_DELAYS
+}
+
+/// The longest latency between two regions during the last checks. It keeps each link within [`delay_max`], and leaves true what
+/// [`is_restful`] says, so regions cost no check.
+pub(crate) fn distance_max(plan: &Plan) -> Duration {
+    let for_elections = delay_max(&plan.shortest_settings()).saturating_sub(timely(plan).1);
+    let for_fetches = shortest_timeout(plan).saturating_sub(longest_local_wait(plan)) / PROMPT_DELAYS;
+    for_elections.min(for_fetches)
+}
+
+/// Whether the links or disks of a plan are too slow for the last checks.
+pub(crate) fn is_slow(plan: &Plan) -> bool {
+    plan.lowest_bandwidth().is_some() || longest_distance(plan) > distance_max(plan)
+}
+
+fn longest_distance(plan: &Plan) -> Duration {
+    plan.longest_distance(Members::Nodes).max(plan.longest_distance(Members::Clients))
+}
+
+fn local_prompt(plan: &Plan) -> Duration {
+    ((timely(plan).1 + plan.settings.sync.1) * PROMPT_DELAYS).max(PROMPT_AT_LEAST)
+}
+
+fn longest_local_wait(plan: &Plan) -> Duration {
+    by_any_clock(plan.settings.fetch_max_wait, Clocks::Slow, plan) + local_prompt(plan)
 }
 
 /// The longest fetch timeout of any node. kraftbed's own nodes draw theirs, unless the scenario forbids that.
@@ -20,8 +48,7 @@ pub(crate) fn fetch_timeout_max(plan: &Plan) -> Duration {
 /// Whether a waiting fetch is answered within the timeouts. Otherwise followers or leaders time out even without faults. The leader
 /// that measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
 pub(crate) fn is_restful(plan: &Plan) -> bool {
-    let longest_wait = by_any_clock(plan.settings.fetch_max_wait, Clocks::Slow, plan) + prompt(plan);
-    longest_wait < shortest_timeout(plan)
+    longest_local_wait(plan) < shortest_timeout(plan)
 }
 
 /// The shortest true time after which any node gives up a fetch.
@@ -30,7 +57,7 @@ pub(crate) fn shortest_timeout(plan: &Plan) -> Duration {
     by_any_clock(shortest.fetch_timeout.min(shortest.request_timeout), Clocks::Fast, plan)
 }
 
-/// The latency of links after the faults.
+/// The latency of the local network after the faults.
 pub(crate) fn timely(plan: &Plan) -> (Duration, Duration) {
     let timely = delay_max(&plan.shortest_settings());
     let (least, most) = plan.settings.latency;
@@ -62,6 +89,9 @@ pub(crate) fn by_any_clock(duration: Duration, clocks: Clocks, plan: &Plan) -> D
 
 /// Longer than a request waits for a read from the disk.
 pub(crate) const SLOW_READ: Duration = Duration::from_millis(600);
+
+/// The messages, and the syncs, for which an answer may wait.
+const PROMPT_DELAYS: u32 = 12;
 
 /// The least limit for an answer. Reads and writes of files take time even if links and syncs take none.
 const PROMPT_AT_LEAST: Duration = Duration::from_millis(1);

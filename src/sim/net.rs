@@ -7,21 +7,23 @@
 //! *Datagram mode* (only between replicas): single frames are lost, duplicated or reordered.
 
 mod datagrams;
+mod delays;
 mod disturbances;
 mod holds;
+mod pipes;
 mod ports;
 mod under_way;
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use litemap::LiteMap;
 
-use crate::interpreter::acts;
+use crate::interpreter::routes::Routes;
 use crate::protocol::ConnectionId;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::cluster::faults::fault_counts::FaultCounts;
 use crate::sim::cluster::faults::held::{Impaired, Link as LinkOf};
 use crate::sim::connections::{Connection, Connections, End};
 use crate::sim::context::Context;
@@ -29,7 +31,6 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
-use crate::trace::event::{Act, Deed};
 
 pub(crate) use crate::sim::connections::Packet;
 pub(crate) use ports::StreamState;
@@ -84,6 +85,10 @@ pub(crate) struct Network {
     /// When each link next releases them.
     releases: LiteMap<(HostId, HostId), Instant>,
     latency: (Duration, Duration),
+    /// Only with regions or a bandwidth.
+    routes: Option<Routes>,
+    /// By the number of the connection, and the lane.
+    outboxes: BTreeMap<(u32, usize), pipes::Outbox>,
     faults: FaultStrengths,
     holds: Option<holds::Holds>,
     /// Links that steps have impaired.
@@ -158,6 +163,8 @@ impl Network {
             held: Vec::new(),
             releases: LiteMap::new(),
             latency: plan.settings.latency,
+            routes: Routes::of(plan),
+            outboxes: BTreeMap::new(),
             faults: FaultStrengths {
                 reset: strength(Fault::Reset),
                 stall: strength(Fault::Stall),
@@ -192,7 +199,7 @@ impl Network {
             Acceptor::Silent => {}
         }
         // Over a slow link, even a prompt answer takes longer than the usual limit.
-        let patience = CONNECT_TIMEOUT.max((self.latency.1 + self.longest_jitter(opener, peer)) * 4);
+        let patience = CONNECT_TIMEOUT.max((self.longest_latency() + self.longest_jitter(opener, peer)) * 4);
         self.schedule(world, world.now + patience, number, ClusterEvent::ConnectTimeout { connection: number });
     }
 
@@ -211,10 +218,7 @@ impl Network {
     pub fn send(&mut self, world: &mut Context<'_>, from: HostId, id: ConnectionId, parcel: Packet) {
         let Some(&(number, side)) = self.tables[from.index()].get(&id) else { return };
         self.sent_bytes += parcel.frame().map_or(0, |frame| frame.len() as u64);
-        match self.is_datagram && self.is_between_nodes(number) {
-            true => self.send_datagram(world, number, side, parcel),
-            false => self.put(world, number, side, parcel),
-        }
+        self.put(world, number, side, parcel);
     }
 
     /// Closes a connection from one side. Packets sent before still arrive; then the other side learns of it.
@@ -231,7 +235,7 @@ impl Network {
 
     /// Whether a packet that a fault has delayed is still under way.
     pub fn has_late_packets(&self, now: Instant) -> bool {
-        self.connections.last_arrival().is_some_and(|at| at > now + self.latency.1)
+        self.connections.last_arrival().is_some_and(|at| at > now + self.longest_latency())
     }
 
     /// The number of connections that this host has opened or accepted, and not yet seen closed.
@@ -260,6 +264,8 @@ impl Network {
             self.connections[number].ends[side].is_open = false;
             if presence == HostState::Down {
                 self.put(world, number, side, Packet::Closed);
+            } else {
+                self.drop_unsent(number, side);
             }
             self.connections.release(number);
         }
@@ -423,6 +429,7 @@ impl Network {
         self.disturb(self.hosts_of(number, 0), world.now);
         self.connections[number].is_in_backlog = false;
         for lane in 0..2 {
+            self.drop_unsent(number, lane);
             let lane = &mut self.connections[number].lanes[lane];
             lane.in_flight.clear();
             lane.blocked = 0;
@@ -431,8 +438,12 @@ impl Network {
         self.put_local(world, number, 1, Packet::Closed);
     }
 
-    /// Puts a packet on a lane. It arrives after all earlier ones.
-    pub(super) fn put(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
+    /// A packet leaves its sender. Unless it is a datagram, it arrives after all earlier ones of its lane.
+    fn launch(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
+        let is_data = matches!(parcel, Packet::Frame { .. } | Packet::Window { .. });
+        if self.is_datagram && is_data && self.is_between_nodes(number) {
+            return self.send_datagram(world, number, lane, parcel);
+        }
         let (from, to) = self.hosts_of(number, lane);
         let delay = self.delay(world, from, to);
         let faults = self.faults;
@@ -460,44 +471,6 @@ impl Network {
     fn schedule(&mut self, world: &mut Context<'_>, at: Instant, number: u32, what: ClusterEvent) {
         self.connections[number].awaited += 1;
         world.queue.schedule(at, what);
-    }
-
-    /// The time until a packet arrives, with stalls and jitter.
-    fn delay(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) -> Duration {
-        let (least, most) = (nanos(self.latency.0), nanos(self.latency.1));
-        let (faults, nodes) = (self.faults, self.nodes);
-        let late = |fault_counts: &mut FaultCounts, kind: Fault, nanos: u64| {
-            let more = Duration::from_nanos(nanos);
-            fault_counts.add_described(kind, || Act::of(Deed::FrameLate { link: acts::link((from, to), nodes), more }));
-        };
-        let stream = self.stream(from, to);
-        let mut delay = stream.between(least, most);
-        if faults.jitter > 0
-            && let Some(more) = stream.maybe((faults.jitter, 12), 0, most * 10 * faults.jitter)
-        {
-            delay += more;
-            late(world.fault_counts, Fault::Jitter, more);
-        }
-        if faults.stall > 0
-            && let Some(more) = stream.maybe((faults.stall, 1_500), 10_000_000, 1_500_000_000)
-        {
-            delay += more;
-            late(world.fault_counts, Fault::Stall, more);
-        }
-        if let Some(more) = self.draw_hold(world.now, from, to) {
-            delay += more;
-            late(world.fault_counts, Fault::Stall, more);
-        }
-        for kind in [Fault::Jitter, Fault::Stall] {
-            if let Some(more) = self.impairment_delays(kind, from, to) {
-                delay += more;
-                late(world.fault_counts, kind, more);
-            }
-        }
-        if delay > most {
-            self.disturb((from, to), world.now + Duration::from_nanos(delay));
-        }
-        Duration::from_nanos(delay)
     }
 
     fn block(&mut self, world: &mut Context<'_>, number: u32, lane: usize, is_cut: bool) {

@@ -16,6 +16,10 @@ pub(crate) enum Scheduled {
 pub(crate) enum ClusterEvent {
     /// The first packet of one direction of a connection (a lane) arrives.
     Arrive { connection: u32, lane: u8 },
+    /// A link with a bandwidth has sent the bytes that a lane has booked.
+    BurstLeaves { connection: u32, lane: u8 },
+    /// A client's call to a whole server in another region arrives, or its reply does.
+    CallArrives { call: u32 },
     /// A datagram arrives.
     Datagram { slot: u32 },
     /// A lane was blocked by a cut for too long.

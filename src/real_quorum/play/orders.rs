@@ -35,7 +35,7 @@ impl ClusterState for Player<'_> {
     }
 
     fn client_count(&self) -> usize {
-        self.plan.workload.iter().map(|work| work.clients as usize).sum()
+        self.plan.client_count() as usize
     }
 
     fn voters(&self) -> &[HostId] {

@@ -13,6 +13,7 @@ use crate::ids::{Endpoint, Offset, ReplicaId};
 use crate::interpreter::cluster::{ClusterState, Process};
 use crate::interpreter::demands::outage_over;
 use crate::interpreter::progress::{Progress, SCRIPT_POLL};
+use crate::interpreter::routes::Routes;
 use crate::interpreter::steps::{Turn, play_next};
 use crate::interpreter::{HostId, clients};
 use crate::node::wire::names::client_id;
@@ -112,8 +113,8 @@ impl<'p> Player<'p> {
         let prng = |stream: &str| Prng::new(plan.seed, Digest::of(stream.as_bytes()));
         let planned = clients::planned(plan, &endpoints, |stream, count| prng(stream).below(count as u64) as usize);
         let of_nodes = ids.clone().map(|node| client_id(ReplicaId(node.into())));
-        let links =
-            Links::new(of_nodes.chain(planned.iter().map(|(config, _)| config.client_id.clone())), prng("links"));
+        let client_ids = of_nodes.chain(planned.iter().map(|(config, _)| config.client_id.clone()));
+        let links = Links::new(client_ids, Routes::of(plan), prng("links"));
         for (node, relay) in ids.clone().zip(&relays) {
             relay.guard(members.ports(node));
             relay.follow(&links, HostId(node.into()));

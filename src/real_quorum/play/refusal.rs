@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::real_quorum::play::properties::{TIMEOUT_MIN, USED_SETTINGS};
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
-use crate::scenario::settings::SETTINGS;
+use crate::scenario::settings::{LINK_BANDWIDTH, SETTINGS};
 use crate::scenario::{Fault, Scenario};
 
 /// The first reason why real processes cannot play a scenario, with its place in the file.
@@ -30,7 +30,8 @@ pub(crate) fn unused_settings(scenario: &Scenario) -> Option<String> {
     for (plan, _) in scenario.extremes() {
         for settings in (0..plan.node_count()).map(|node| plan.settings_of(node)) {
             let given = SETTINGS.iter().filter(|setting| (setting.read)(&settings) != settings.default_of(setting));
-            names.extend(given.map(|setting| setting.name).filter(|name| !USED_SETTINGS.contains(name)));
+            let is_used = |name: &&str| USED_SETTINGS.contains(name) || *name == LINK_BANDWIDTH;
+            names.extend(given.map(|setting| setting.name).filter(|name| !is_used(name)));
         }
     }
     let (place, names) = (scenario.place_of_key("settings"), Vec::from_iter(names).join(", "));

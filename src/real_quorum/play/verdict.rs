@@ -17,6 +17,7 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::interpreter::HostId;
 use crate::interpreter::cluster::{ClusterState, Process};
 use crate::interpreter::demands::{outage_over, outage_unjudged};
+use crate::interpreter::routes::STALLED;
 use crate::log::FileName;
 use crate::os::walk::{self, Links};
 use crate::outcome::event;
@@ -33,7 +34,7 @@ use crate::scenario::drawn::Plan;
 use crate::text::plain::rounded;
 use crate::time::Instant;
 use crate::trace::Place;
-use crate::trace::run_timeline::add_outages;
+use crate::trace::run_timeline::{EntryKind, add_outages};
 use crate::trace::states::NodeStates;
 
 /// The reason why a cluster is not quiet.
@@ -44,7 +45,7 @@ enum Unrest {
 
 impl Player<'_> {
     /// Ends the run if the cluster is quiet, or has made no progress for too long.
-    pub(super) fn follow_settling(&self) -> Option<Ending> {
+    pub(super) fn follow_settling(&mut self) -> Option<Ending> {
         let (now, healed_at) = (self.now(), self.healed_at?);
         let unrest = self.quiet_end(healed_at);
         let mut journal = self.journal.lock();
@@ -64,6 +65,12 @@ impl Player<'_> {
                 return Some(Ending::Quiet { end });
             }
             Err(_) if now.since(healed_at.max(journal.answered_at)) < self.patience() => return None,
+            // Correct nodes need not work over links that are too slow for their timeouts.
+            Err(_) if self.links.speed_up() => {
+                journal.timeline.add(now, EntryKind::LastPhase(STALLED.to_owned()));
+                self.healed_at = Some(now);
+                return None;
+            }
             Err(Unrest::Nodes { property, node, kind }) => {
                 journal.findings.note(property, now, Some((node.map(HostId::index), &kind)));
             }

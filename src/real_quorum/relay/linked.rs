@@ -2,6 +2,7 @@
 //!
 //! The relay imitates what a sender sees of TCP. A cut direction keeps its bytes, and its close, until it heals. A connection that
 //! begins during a cut reaches the node only after the cut, and only if its sender still waits. Delays never reorder bytes.
+//! On a link with a bandwidth, the relay reads only as fast as the bytes leave, so the sender's socket fills up.
 
 use std::io::Write;
 use std::net::{Shutdown, SocketAddr, TcpStream};
@@ -86,17 +87,30 @@ impl Lane {
     }
 
     /// Returns false if the connection ends.
-    fn send(&self, packets: &SyncSender<Packet>, bytes: &[u8]) -> bool {
-        match self.links.passage(self.link) {
-            Passage::After(delay) => packets.send((Instant::now() + delay, bytes.to_vec())).is_ok(),
-            Passage::Reset => false,
+    fn send(&self, packets: &SyncSender<Packet>, mut bytes: &[u8]) -> bool {
+        loop {
+            let (burst_bytes, leaves_at) = self.links.book_burst(self.link, bytes.len());
+            let (burst, rest) = bytes.split_at(burst_bytes);
+            let Passage::After(delay) = self.links.passage(self.link) else { return false };
+            if packets.send((leaves_at + delay, burst.to_vec())).is_err() {
+                return false;
+            }
+            self.sleep_until(leaves_at.checked_sub(BOOKED_AHEAD).unwrap_or(leaves_at));
+            if rest.is_empty() {
+                return true;
+            }
+            bytes = rest;
         }
     }
 
     fn deliver(&self, arrivals: &Receiver<Packet>, mut to: TcpStream) {
         for (due, bytes) in arrivals {
             self.sleep_until(due);
-            while !self.is_over() && !self.links.await_open(self.link, POLL) {}
+            if self.links.is_cut(self.link) {
+                while !self.is_over() && !self.links.await_open(self.link, POLL) {}
+                // The sender repeats the bytes that the cut has lost.
+                self.sleep_until(Instant::now() + self.links.draw_distance(self.link));
+            }
             if self.is_over() || to.write_all(&bytes).is_err() {
                 break;
             }
@@ -117,6 +131,9 @@ impl Lane {
 
 /// How often a connection that waits for its link looks whether the cut has healed.
 const HANDSHAKE_POLL: Duration = Duration::from_millis(5);
+
+/// A lane books its next burst so long before the last one has left. A thread wakes late, and the link would be idle meanwhile.
+const BOOKED_AHEAD: Duration = Duration::from_millis(5);
 
 /// The most packets under way in one direction. Then the sender's own socket fills up.
 const PACKETS_MAX: usize = 1024;

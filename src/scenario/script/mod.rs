@@ -121,12 +121,14 @@ pub enum Target {
     /// The lowest ids that make a majority of the voters.
     Majority,
     Id(u32),
-    /// A name bound by `let`.
+    /// A name bound by `let`, a role or a region.
     Name(String),
     /// Several.
     List(Vec<Target>),
     /// One of these, drawn.
     Any(Box<Target>),
+    /// The regions in which these nodes are.
+    RegionOf(Box<Target>),
     /// Not nodes, but the clients with these numbers; all clients if there are none. Only links can be cut between
     /// them and nodes.
     Clients(Vec<u32>),

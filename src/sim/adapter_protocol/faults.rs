@@ -7,6 +7,7 @@ use crate::check::Evidence;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Source;
+use crate::scenario::regions::Members;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::adapter_protocol::messages::{Format, Hello};
 use crate::sim::roster::Roster;
@@ -110,7 +111,11 @@ fn may_name(target: &Target, plan: &Plan, depth: usize, is_meant: &dyn Fn(u32) -
         Target::All | Target::Rest => roster.nodes().any(|node| is_meant(node.0)),
         Target::List(targets) => targets.iter().any(|target| may_name(target, plan, depth, is_meant)),
         Target::Any(target) => may_name(target, plan, depth, is_meant),
+        Target::RegionOf(_) => roster.nodes().any(|node| is_meant(node.0)),
         Target::Name(name) => {
+            if let Some(region) = plan.regions.iter().find(|region| region.name == *name) {
+                return plan.members_of(region, Members::Nodes).into_iter().any(is_meant);
+            }
             let mut bound = plan.steps.iter().flat_map(|step| &step.bind).filter(|(known, _)| known == name);
             depth == 0 || bound.any(|(_, target)| may_name(target, plan, depth - 1, is_meant))
         }

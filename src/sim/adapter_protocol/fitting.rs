@@ -190,7 +190,7 @@ fn needs_leader(target: &Target) -> bool {
     match target {
         Target::Leader | Target::Followers => true,
         Target::List(targets) => targets.iter().any(needs_leader),
-        Target::Any(target) => needs_leader(target),
+        Target::Any(target) | Target::RegionOf(target) => needs_leader(target),
         _ => false,
     }
 }

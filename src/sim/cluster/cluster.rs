@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::check::Evidence;
 use crate::log::SnapshotSettings;
 use crate::node::output::Output;
+use crate::scenario::bandwidth::Bandwidth;
 use crate::scenario::drawn::Plan;
 use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::client_hosts::{CLIENTS_MAX, ClientHosts};
@@ -40,6 +41,8 @@ pub(crate) struct Cluster<'p> {
     pub(super) roster: Roster,
     pub(super) membership: Membership,
     pub(super) network: Network,
+    /// That of the plan, until the last checks.
+    pub(super) disk_bandwidth: Option<Bandwidth>,
     pub(super) foreign_nodes: ForeignNodes<'p>,
     /// Only if the nodes are whole servers.
     pub(super) servers: Option<Box<Servers>>,
@@ -91,6 +94,7 @@ impl<'p> Cluster<'p> {
             membership: Membership::new(&plan, &hosts, foreign_nodes.evidence),
             // One client more: the examiner.
             network: Network::new(&plan, &decider, clients.len() + 1),
+            disk_bandwidth: plan.settings.disk_bandwidth,
             servers: foreign_nodes.evidence.is_of_server().then(|| Box::new(Servers::new(&plan))),
             faults: Faults::new(&decider, trace),
             monitor: Monitor::new(&plan, &decider, trace),

@@ -33,6 +33,10 @@ impl Cluster<'_> {
                     self.deliver(hooks, arrival);
                 }
             }
+            ClusterEvent::BurstLeaves { connection, lane } => {
+                self.network.burst_leaves(context!(self), connection, lane as usize);
+            }
+            ClusterEvent::CallArrives { call } => self.call_arrives(hooks, call.into()),
             ClusterEvent::Datagram { slot } => {
                 let receiver =
                     self.network.datagram_receiver(slot).map_or(HostState::Up, |host| self.hosts.presence(host));

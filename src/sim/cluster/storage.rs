@@ -58,11 +58,20 @@ impl Cluster<'_> {
                     let what = || Act::of(Deed::SyncTakes { node: host.0, takes: Duration::from_nanos(takes) });
                     self.faults.counts.add_described(Fault::SlowSync, what);
                 }
-                takes + self.impairment_slows_sync(host)
+                takes + self.impairment_slows_sync(host) + self.book_disk(host, 0).as_nanos() as u64
             }
             _ => stream.between(2_000, 20_000),
         };
         Duration::from_nanos(takes)
+    }
+
+    /// Lets a disk with a limited bandwidth move these bytes after all earlier ones. Returns the time until it has moved them. A write
+    /// does not wait for that, but the next sync and the next read do.
+    pub(super) fn book_disk(&mut self, host: HostId, bytes: u64) -> Duration {
+        let Some(bandwidth) = self.disk_bandwidth else { return Duration::ZERO };
+        let busy_until = &mut self.hosts[host].disk.busy_until;
+        *busy_until = self.now.max(*busy_until) + bandwidth.time_for(bytes);
+        busy_until.since(self.now)
     }
 
     pub(super) fn disk_done(&mut self, hooks: &mut impl Hooks, host: HostId, incarnation: u32) {
@@ -121,6 +130,9 @@ impl Cluster<'_> {
     }
 
     pub(super) fn carry_out(&mut self, hooks: &mut impl Hooks, host: HostId, op: &FileOp) {
+        if let FileOp::Write { bytes, .. } = op {
+            self.book_disk(host, bytes.iter().map(|part| part.len() as u64).sum());
+        }
         let state = &mut self.hosts[host];
         if state.is_patch(op) {
             return self.follow_patch(host, op);
@@ -188,7 +200,11 @@ impl Cluster<'_> {
             }
         }
         let incarnation = state.incarnation;
-        self.queue.schedule(self.now + takes, ClusterEvent::Load { host, incarnation, load: number });
+        let transfer = if state.is_verifying(load) { Duration::ZERO } else { self.book_disk(host, range.length) };
+        if !transfer.is_zero() {
+            self.faults.slow_reads_until = self.faults.slow_reads_until.max(self.now + takes + transfer);
+        }
+        self.queue.schedule(self.now + takes + transfer, ClusterEvent::Load { host, incarnation, load: number });
     }
 
     pub(super) fn load_done(&mut self, hooks: &mut impl Hooks, host: HostId, incarnation: u32, load: u32) {

@@ -53,6 +53,7 @@ impl Drivers {
         if cluster.judge_demand(Demand::CurrentOutage) {
             return;
         }
+        self.ending.speed_up_if_stalled(cluster, last_progress(cluster, self.operator.as_ref()));
         if !cluster.is_healed() {
             // Faults: the nemesis and the script act while the clients work.
             if self.ending.settle.is_restful {

@@ -17,6 +17,7 @@ impl Network {
 
     fn frames_in(&self, lane: usize) -> impl Iterator<Item = &Bytes> {
         let datagrams = self.datagrams.iter().flatten().filter(move |(_, own_lane, _)| *own_lane == lane);
-        datagrams.filter_map(|(.., packet)| packet.frame()).chain(self.connections.frames_in(lane))
+        let travelling = datagrams.filter_map(|(.., packet)| packet.frame()).chain(self.connections.frames_in(lane));
+        travelling.chain(self.unsent_frames_in(lane))
     }
 }

@@ -20,6 +20,8 @@ const OBJECTS: &[(&str, &str)] = &[
     ("The expected result", "/definitions/expect"),
     ("The object of leader_changes", "/definitions/expect/properties/leader_changes/anyOf/1"),
     ("A role", "/properties/roles/additionalProperties"),
+    ("A region", "/properties/regions/additionalProperties"),
+    ("A link between regions", "/definitions/link"),
     ("An upgrade", "/properties/upgrade"),
     ("A kept failure", "/properties/kept"),
     ("A decision", "/definitions/decision"),
@@ -28,7 +30,7 @@ const OBJECTS: &[(&str, &str)] = &[
 #[test]
 fn the_page_of_keys_has_the_schema() {
     let schema: Value = repository::read("scenarios/schema.json").parse().expect("JSON");
-    let kinds = ["number", "duration", "rate", "truth", "odds", "switch", "strength"];
+    let kinds = ["number", "duration", "rate", "bandwidth", "truth", "odds", "switch", "strength"];
     let kind = |name: &str| [name.to_owned(), text(&schema["definitions"][name]["description"])];
     let mut keys = format!("## Values\n\n{}", table(["value", "written as"], kinds.map(kind)));
     for (heading, pointer) in OBJECTS {

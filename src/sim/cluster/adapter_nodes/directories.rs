@@ -48,6 +48,9 @@ impl Cluster<'_> {
         {
             return Ok(Next::Nothing);
         }
+        if let Output::Write { bytes, .. } = output {
+            self.book_disk(host, bytes.0.len() as u64);
+        }
         let tree = self.hosts[host].tree(&self.plan);
         let done = match output {
             Output::Write { file, at, bytes } => tree.write(file, *at, &bytes.0),

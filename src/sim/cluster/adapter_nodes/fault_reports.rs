@@ -89,7 +89,10 @@ impl Cluster<'_> {
     }
 
     fn network_faults(&self, since: Instant) -> Vec<Touch> {
-        let is_slow = !self.is_healed() && self.plan.settings.latency.1 > delay_max(&self.plan.shortest_settings());
+        let delay_max = delay_max(&self.plan.shortest_settings());
+        // A round trip between two regions takes so much of a timeout that a healthy cluster may miss it.
+        let is_too_far = self.network.longest_distance() > delay_max * 3;
+        let is_slow = is_too_far || !self.is_healed() && self.plan.settings.latency.1 > delay_max;
         let hosts = Vec::from_iter(self.roster.nodes().chain(self.client_machines()));
         let cut_from = |host: HostId| {
             hosts.iter().filter(move |&&peer| self.network.is_cut(host, peer) || self.network.is_cut(peer, host))

@@ -1,7 +1,9 @@
 //! The calls of drivers to a whole server.
 //!
-//! No network lies between a caller and a node, so clients also reach a leader that is cut off. Every call ends once: with its
-//! answer, with the end of the node's process, or at its deadline.
+//! No network lies between a caller and a node, so clients also reach a leader that is cut off. Only the distance between their
+//! regions delays a call and its reply. Every call ends once: with its answer, with the end of the node's process, or at its deadline.
+
+use std::time::Duration;
 
 use bytes::Bytes;
 use serde_json::{Value, json};
@@ -18,15 +20,30 @@ use crate::sim::client_hosts::ClientHosts;
 use crate::sim::cluster::adapter_nodes::servers::Servers;
 use crate::sim::cluster::adapter_nodes::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
+use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
-use crate::trace::Place;
 use crate::trace::event::Message;
+use crate::trace::{EventId, Place};
 
 #[derive(Debug)]
 pub(super) struct Call {
     pub to: HostId,
     pub caller: Caller,
     deadline: Instant,
+    under_way: Option<UnderWay>,
+}
+
+/// The part of a call that travels between two regions, with the event that has sent it.
+#[derive(Debug)]
+struct UnderWay {
+    part: Part,
+    cause: Option<EventId>,
+}
+
+#[derive(Debug)]
+enum Part {
+    Request(Request),
+    Reply(Reply),
 }
 
 /// The driver that waits for a call.
@@ -70,11 +87,39 @@ impl Cluster<'_> {
         let servers = self.servers_mut();
         servers.calls_made += 1;
         let call = servers.calls_made;
-        servers.calls.insert(call, Call { to, caller, deadline });
+        servers.calls.insert(call, Call { to, caller, deadline, under_way: None });
         self.monitor.record_message(self.now, caller.place(self.clients), Place::Node(to.0), || {
             Message::described(request.to_string())
         });
-        self.request_of_core(to, OwnRequest::OfServer { call, request });
+        match self.draw_call_distance(caller, to) {
+            Some(distance) => self.send_far(call, Part::Request(request), distance),
+            None => self.request_of_core(to, OwnRequest::OfServer { call, request }),
+        }
+    }
+
+    /// The request or the reply of a call has crossed the distance between two regions. The call may have ended meanwhile.
+    pub(in crate::sim::cluster) fn call_arrives(&mut self, hooks: &mut impl Hooks, number: u64) {
+        let Some(call) = self.servers_mut().calls.get_mut(&number) else { return };
+        let (to, UnderWay { part, cause }) = (call.to, call.under_way.take().expect("invariant: a part has left"));
+        self.monitor.caused_by(cause);
+        match part {
+            Part::Request(request) => self.request_of_core(to, OwnRequest::OfServer { call: number, request }),
+            Part::Reply(reply) => self.end_server_call(hooks, number, reply),
+        }
+    }
+
+    /// Only the clients of the workload have a place.
+    fn draw_call_distance(&mut self, caller: Caller, node: HostId) -> Option<Duration> {
+        let Caller::Client(client) = caller else { return None };
+        self.network.draw_distance(self.clients.host(client), node)
+    }
+
+    fn send_far(&mut self, number: u64, part: Part, distance: Duration) {
+        let cause = self.monitor.recorder().cause();
+        let call = self.servers_mut().calls.get_mut(&number).expect("invariant: the call is open");
+        call.under_way = Some(UnderWay { part, cause });
+        let call = u32::try_from(number).expect("invariant: the limit of data ends a run with so many calls");
+        self.queue.schedule(self.now + distance, ClusterEvent::CallArrives { call });
     }
 
     pub(super) fn on_reply(
@@ -93,13 +138,16 @@ impl Cluster<'_> {
             self.foreign_nodes.note_judged(host);
             self.monitor.activity(host).makes_progress();
         }
-        let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
+        let Some(&Call { caller, .. }) = self.servers_mut().calls.get(&call) else { return Ok(()) };
         let step = self.monitor.recorder().cause();
-        self.monitor.record_message(self.now, Place::Node(host.0), call.caller.place(self.clients), || match &reply {
+        self.monitor.record_message(self.now, Place::Node(host.0), caller.place(self.clients), || match &reply {
             Reply::Found(value) => Message::described(format!("{request} finds {}", word(*value))),
             other => Message::described(format!("{request}: {}", other.error().as_deref().unwrap_or("ok"))),
         });
-        self.end_server_call(hooks, &call, reply);
+        match self.draw_call_distance(caller, host) {
+            Some(distance) => self.send_far(call, Part::Reply(reply), distance),
+            None => self.end_server_call(hooks, call, reply),
+        }
         self.monitor.caused_by(step);
         Ok(())
     }
@@ -115,10 +163,15 @@ impl Cluster<'_> {
         let Some(servers) = &mut self.servers else { return };
         let (lost, open) = std::mem::take(&mut servers.calls).into_iter().partition(|(_, call)| is_lost(call));
         servers.calls = open;
-        lost.values().for_each(|call| self.end_server_call(hooks, call, Reply::Unknown(None)));
+        lost.values().for_each(|call| self.answer_caller(hooks, call, Reply::Unknown(None)));
     }
 
-    fn end_server_call(&mut self, hooks: &mut impl Hooks, call: &Call, reply: Reply) {
+    fn end_server_call(&mut self, hooks: &mut impl Hooks, number: u64, reply: Reply) {
+        let call = self.servers_mut().calls.remove(&number).expect("invariant: the call is open");
+        self.answer_caller(hooks, &call, reply);
+    }
+
+    fn answer_caller(&mut self, hooks: &mut impl Hooks, call: &Call, reply: Reply) {
         self.servers_mut().is_set_up |= call.caller == Caller::SetUp && reply == Reply::Done;
         hooks.on_answer(self, Answer::OfServer { from: call.to, caller: call.caller, reply });
     }

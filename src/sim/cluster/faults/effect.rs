@@ -326,7 +326,11 @@ impl Cluster<'_> {
                 let groups = groups.iter().filter(|group| !group.is_empty());
                 timed(Action::ConnectOnly(groups.map(|it| nodes_or_clients(it, self.hosts.len())).collect()), lasting)
             }
-            Effect::Heal { hosts } => hosts.map_or(Action::Heal, |hosts| Action::HealNodes(nodes(&hosts))),
+            Effect::Heal { hosts: None } => Action::Heal,
+            Effect::Heal { hosts: Some(hosts) } if hosts.iter().any(|host| host.index() >= self.hosts.len()) => {
+                Action::HealNodes(nodes_or_clients(&hosts, self.hosts.len()))
+            }
+            Effect::Heal { hosts: Some(hosts) } => Action::HealNodes(nodes(&hosts)),
             Effect::HealLinks { groups: [some, others] } => Action::HealLinks(vec![(
                 nodes_or_clients(&some, self.hosts.len()),
                 nodes_or_clients(&others, self.hosts.len()),

@@ -1,10 +1,13 @@
 //! The end of all faults, and the few faults of the last phases that are no effect of their own.
 
+use std::time::Duration;
+
 use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::hosts::Host;
 use crate::sim::limits::timely;
+use crate::trace::event::Act;
 
 impl Cluster<'_> {
     /// Whether a step has begun a fault whose `lasting` is not over.
@@ -23,6 +26,20 @@ impl Cluster<'_> {
         self.network.calm(timely(&self.plan));
         self.heal_all();
         self.client_machines().into_iter().for_each(|host| self.reconnect_peers(host));
+    }
+
+    /// Shortens every longer distance to this one, and removes the limits of bandwidth from links and disks.
+    pub(crate) fn speed_up(&mut self, distance_max: Duration) {
+        self.network.speed_up(distance_max);
+        if self.disk_bandwidth.take().is_some() {
+            self.hosts.iter_mut().for_each(|host| host.end_slow_sync(&mut self.queue, &self.plan, self.now));
+        }
+    }
+
+    /// Tells the trace and the timeline of a change after the end of the faults.
+    pub(crate) fn add_last_phase(&mut self, act: &Act) {
+        self.faults.timeline.add_last_phase(self.now, act);
+        self.note(|| act.clone());
     }
 
     /// Ends the faults that wait in one node, and continues it if it is paused.

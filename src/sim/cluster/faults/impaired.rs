@@ -35,7 +35,7 @@ impl Host {
 
     /// Completes the sync under way, unless it ends soon. Otherwise a disk that hangs for minutes would go on hanging
     /// after the end of its fault.
-    fn end_slow_sync(&mut self, queue: &mut Queue<Scheduled>, plan: &Plan, now: Instant) {
+    pub(super) fn end_slow_sync(&mut self, queue: &mut Queue<Scheduled>, plan: &Plan, now: Instant) {
         let soon = now + plan.settings.election_timeout;
         if self.disk.current.is_none() || self.disk_due <= soon {
             return;

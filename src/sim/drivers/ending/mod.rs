@@ -7,6 +7,7 @@
 //! | `expectations` | the end of the faults, and the demands of the scenario until then |
 //! | `first_entry` | an append for a leader that cannot commit without one |
 //! | [`settle`] | the way to a quiet cluster, and the calm period |
+//! | `speed_up` | the end of long distances and of limits of bandwidth |
 //! | `outage` | one fault that stays until the other nodes have gone on without its victim |
 //! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
 //! | `calm_requests` | requests to the quiet cluster of another core, which has promised to serve them |
@@ -21,10 +22,12 @@ mod expectations;
 mod first_entry;
 pub(crate) mod outage;
 pub(crate) mod settle;
+mod speed_up;
 
 use crate::examiner::Examiner;
 use crate::scenario::drawn::Plan;
 use crate::sim::decide::Decider;
+use crate::sim::limits;
 use crate::time::Instant;
 
 /// The progress of the phases after the faults.
@@ -37,6 +40,8 @@ pub(crate) struct Ending {
     pub drills: drills::Drills,
     /// Whether the steps are done, and `until` has held or `duration` has passed.
     is_goal_reached: bool,
+    /// Whether distances or bandwidths are still too slow for the last checks.
+    is_slow: bool,
     /// Since when the leader has needed an entry of its epoch.
     without_entry_since: Option<Instant>,
 }
@@ -50,6 +55,7 @@ impl Ending {
             examiner: None,
             drills: drills::Drills::new(decider),
             is_goal_reached: false,
+            is_slow: limits::is_slow(plan),
             without_entry_since: None,
         }
     }

@@ -46,7 +46,7 @@ pub struct Settle {
     quiet_for: Duration,
     ended: Option<Instant>,
     /// The longest time of one election.
-    round: Duration,
+    pub(super) round: Duration,
     /// The length of the calm period. Zero if the settings themselves cause timeouts.
     calm_for: Duration,
     /// Whether the settings cause no timeouts.
@@ -160,6 +160,11 @@ impl Settle {
         }
     }
 
+    /// When the slowest node last came closer to the end of the log, or a download made progress.
+    pub(super) fn copied_at(&self, cluster: &Cluster<'_>) -> Instant {
+        self.lacked.1.max(cluster.monitor().upkeep().downloaded_at)
+    }
+
     /// Ends the run if the cluster has had enough time to become quiet. The judge then reports what is missing. The clients last
     /// made progress at `answered`, and may go without any for `clients_patience`.
     pub(crate) fn end_if_overdue(
@@ -184,7 +189,7 @@ impl Settle {
             None => {
                 // A slow read may keep both waiting.
                 let answering = answered.max(read_until).since(began) + clients_patience;
-                let copied = self.lacked.1.max(downloaded_at).max(read_until).since(began);
+                let copied = self.copied_at(cluster).max(read_until).since(began);
                 let copying = copied + (self.round * 4).max(self.quiet_for * 2);
                 answering.max(copying).max(self.round * QUIET_WITHIN_ROUNDS + clients_patience)
             }
@@ -226,13 +231,21 @@ impl Settle {
 
 impl Ending {
     /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.
-    pub(crate) fn stays_quiet(&mut self, cluster: &Cluster<'_>, operator: Option<&Operator>, clients: Check) -> bool {
+    pub(crate) fn stays_quiet(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        operator: Option<&Operator>,
+        clients: Check,
+    ) -> bool {
         // A node may change the voters between two of these checks.
         let has_same_voters = self.settle.voters == cluster.membership().committed;
         self.settle.voters.clone_from(&cluster.membership().committed);
         let is_settled = |operator: &Operator| operator.voters_are_settled(cluster) && has_same_voters;
         let (agrees, now) =
             (clients == Check::Done && self.agrees(cluster) && operator.is_none_or(is_settled), cluster.now());
+        if agrees {
+            self.speed_up(cluster);
+        }
         let settle = &mut self.settle;
         settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
         let is_quiet = agrees && settle.is_informed(cluster.hosts(), now, cluster.plan());

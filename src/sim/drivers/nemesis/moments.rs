@@ -8,6 +8,7 @@ use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::Plan;
+use crate::scenario::regions::Members;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 
@@ -85,5 +86,5 @@ impl Moments {
 
 /// The time in which a node writes a change to its disk, tells another node of it, and gets the answer.
 pub(crate) fn reaction_time(plan: &Plan) -> Duration {
-    (plan.settings.latency.1 + plan.settings.sync.1) * 2
+    (plan.settings.latency.1 + plan.longest_distance(Members::Nodes) + plan.settings.sync.1) * 2
 }
