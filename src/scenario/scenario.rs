@@ -346,16 +346,10 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let object = reader.object(&root, keys::SCENARIO)?;
     let about = read_about(reader, &object)?;
     check_version(reader, &object)?;
-    let voters = reader.number(&reader.require(&object, "voters")?, 1, VOTERS_MAX)? as u32;
-    let observers = optional(&object, "observers", 0, |node| reader.number(node, 0, OBSERVERS_MAX))? as u32;
+    let (voters, observers) = read_members(reader, &object)?;
     let datagram = optional(&object, "datagram", false, |node| reader.truth(node))?;
     let beyond_budget = optional(&object, "beyond_budget", false, |node| reader.truth(node))?;
     let voters_most = reader.at(Draws::Most).number(&reader.require(&object, "voters")?, 1, VOTERS_MAX)? as u32;
-    if voters + observers > NODES_MAX {
-        let node = object.get("observers").map_or_else(|| reader.require(&object, "voters"), Ok)?;
-        let found = format!("{} nodes", voters + observers);
-        return Err(reader.refuse(&node, found, format!("at most {NODES_MAX}, voters and observers together")));
-    }
     let workload = optional(&object, "workload", Vec::new(), |node| read_workload(reader, node, datagram))?;
     let clients = workload.iter().map(|work| work.clients).sum();
     let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
@@ -412,6 +406,18 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     check_whole(reader, &object, &plan)?;
     voter_rules::check(reader, &object, &mut plan)?;
     Ok(plan)
+}
+
+/// The numbers of voters and of observers.
+fn read_members(reader: &Reader<'_>, object: &Object<'_>) -> Result<(u32, u32), ScenarioError> {
+    let voters = reader.number(&reader.require(object, "voters")?, 1, VOTERS_MAX)? as u32;
+    let observers = optional(object, "observers", 0, |node| reader.number(node, 0, OBSERVERS_MAX))? as u32;
+    if voters + observers > NODES_MAX {
+        let node = object.get("observers").map_or_else(|| reader.require(object, "voters"), Ok)?;
+        let found = format!("{} nodes", voters + observers);
+        return Err(reader.refuse(&node, found, format!("at most {NODES_MAX}, voters and observers together")));
+    }
+    Ok((voters, observers))
 }
 
 fn check_version(reader: &Reader<'_>, object: &Object<'_>) -> Result<(), ScenarioError> {

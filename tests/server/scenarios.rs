@@ -55,6 +55,22 @@ fn serving() -> Value {
 }
 
 #[test]
+fn the_relays_give_links_the_distance_and_the_bandwidth_of_their_regions() {
+    let link = json!({ "latency": "40ms", "bandwidth": "500kB/s" });
+    let keys = json!({
+        "voters": 1, "duration": "3s", "settings": { "disk_bandwidth": "1MB/s" },
+        "regions": { "home": { "nodes": [0], "to": { "office": link } }, "office": { "clients": [0] } },
+        "workload": [{ "clients": 1, "kind": "append", "rate": "2/s", "value_bytes": 60_000, "reads": "none" }],
+        "steps": [{ "do": "heal" }]
+    });
+    let (run, tool) = play("real_regions", &keys, "", 0);
+    // 80 ms for the round trip, and 120 ms for the value. A busy machine adds to that.
+    let median_ms = run["availability"]["latency_nanoseconds"]["median"].as_u64().expect("a latency") / 1_000_000;
+    assert!((200..400).contains(&median_ms), "{run}");
+    assert!(tool.read("error").contains("in the place of disk_bandwidth"), "{}", tool.read("error"));
+}
+
+#[test]
 fn the_steps_on_processes_mean_the_same_nodes_as_in_the_simulator() {
     let caught_up = json!({ "leader": "agreed", "high_watermark_gains": 3, "on": "voters" });
     let keys = json!({

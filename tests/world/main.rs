@@ -60,6 +60,7 @@ mod progress;
 mod purposes;
 mod reading;
 mod readme;
+mod regions;
 mod replacing;
 #[path = "../support/repository.rs"]
 mod repository;

@@ -36,6 +36,15 @@ fn a_start_may_give_up_once_and_a_follower_may_refuse_gets() {
 }
 
 #[test]
+fn a_call_from_another_region_takes_a_round_trip() {
+    let desk = desk("regions");
+    let regions = r#"regions={"servers": {"nodes": "rest", "to": {"office": "30ms"}}, "office": {"clients": "rest"}}"#;
+    let run = desk.json(&["run", "busy.json", "--core", "python3 core.py", "--set", regions], 0);
+    let median_ms = run["availability"]["latency_nanoseconds"]["median"].as_u64().expect("a latency") / 1_000_000;
+    assert!((60..120).contains(&median_ms), "{run}");
+}
+
+#[test]
 fn only_a_server_with_the_feature_gets_deletes() {
     let desk = desk("deletes");
     let has_deletes = ["", "deletes"].map(|feature| {

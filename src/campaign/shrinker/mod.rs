@@ -10,6 +10,7 @@
 
 pub(crate) mod demands;
 pub(crate) mod options;
+mod regions;
 pub(crate) mod search;
 pub(crate) mod simplifications;
 pub(crate) mod switched_off;

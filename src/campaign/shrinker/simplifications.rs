@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use crate::campaign::shrinker::regions::no_regions;
 use crate::campaign::shrinker::switched_off::fewer_authored_operations;
 use crate::campaign::shrinker::trials::Failed;
 use crate::client::Kind;
@@ -30,6 +31,7 @@ pub(crate) const PASSES: &[Pass] = &[
     Pass { propose: fewer_authored_operations, tries: 8 },
     Pass { propose: fewer_faults, tries: 8 },
     Pass { propose: fewer_steps, tries: 8 },
+    Pass { propose: no_regions, tries: 8 },
     Pass { propose: changed_voters, tries: 8 },
     Pass { propose: earlier, tries: 8 },
     Pass { propose: fewer_nodes, tries: 20 },

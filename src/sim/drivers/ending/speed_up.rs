@@ -17,10 +17,10 @@ impl Ending {
     /// Speeds up a cluster that has stalled after the faults. The clients last made progress at `answered`.
     pub(crate) fn speed_up_if_stalled(&mut self, cluster: &mut Cluster<'_>, answered: Instant) {
         let Some(healed_at) = cluster.faults().healed_at.filter(|_| self.is_slow) else { return };
-        let progressed = match self.outage {
-            // The clients go on, so a node behind a thin link may never catch up.
-            Some(_) => healed_at,
-            None => healed_at.max(answered).max(self.settle.copied_at(cluster)),
+        // In an outage the clients go on, so a node behind a thin link may never catch up. A repair shows no progress.
+        let progressed = match self.outage.is_some() || cluster.hosts().has_hidden_damage() {
+            true => healed_at,
+            false => healed_at.max(answered).max(self.settle.copied_at(cluster)),
         };
         if cluster.now().since(progressed) > self.settle.round * STALLED_AFTER_ROUNDS {
             cluster.add_last_phase(&Act::remark([], STALLED));
