@@ -3,11 +3,7 @@
 //!
 //! **Invariant.** A direction has at most one impairment of each kind: a new one replaces the old one.
 
-#![expect(
-    clippy::disallowed_methods,
-    clippy::disallowed_types,
-    reason = "the relays' threads share the links in real time"
-)]
+#![expect(clippy::disallowed_types, reason = "the threads of the relays share the links, in real time")]
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};

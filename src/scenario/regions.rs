@@ -89,8 +89,9 @@ impl Plan {
     pub(super) fn regions_member(&self) -> Option<(&'static str, Value)> {
         let region_value = |region: &Region| {
             let lists = [Members::Nodes, Members::Clients].into_iter().filter_map(|members| {
-                let numbers = self.members_of(region, members).into_iter().map(|it| Value::number(it.into()));
-                (numbers.len() > 0).then(|| (members.key(), Value::list(numbers)))
+                let numbers = self.members_of(region, members);
+                let list = Value::list(numbers.iter().map(|&number| Value::number(number.into())));
+                (!numbers.is_empty()).then(|| (members.key(), list))
             });
             let routes = region.routes.iter().map(|(other, route)| (&*self.regions[*other].name, route.to_value()));
             let to = (!region.routes.is_empty()).then(|| ("to", Value::object(routes)));

@@ -158,14 +158,15 @@ fn a_correct_core_passes_and_is_examined_at_any_distance_and_bandwidth() {
 
 #[test]
 fn a_smaller_scenario_has_regions_only_if_its_failure_needs_them() {
-    let (desk, mut scenario) = (Desk::new("regions/shrink"), three_regions());
+    let mut scenario = three_regions();
     let shrunk = |scenario: &Value| -> Value {
+        let desk = Desk::new("regions/shrink");
         desk.write("case.json", scenario.to_string());
         desk.call(&["shrink", "case.json", "--seed", "1"]);
         desk.read("sim-results/case/1/smaller.json").parse().expect("JSON")
     };
-    scenario["expect"] = json!({ "longest_outage": "100ms" });
-    scenario["regions"]["east"]["to"]["eu-1"] = json!("100ms");
+    scenario["expect"] = json!({ "longest_outage": "200ms" });
+    scenario["regions"]["east"]["to"]["eu-1"] = json!("200ms");
     assert_eq!(shrunk(&scenario)["regions"]["eu-1"], json!({ "nodes": [2], "clients": [0] }));
     scenario = three_regions();
     scenario["faults"] = json!({});
