@@ -1,11 +1,13 @@
 //! The status that a node sends to the process that has started it, after each change.
 //!
 //! Polling would miss short roles, and would load the node. A status is nine numbers of eight bytes, big-endian, in the order of
-//! the fields. A missing number has all bits set.
+//! the fields. A missing number has all bits set. A message about a download has the same size, and begins with a number that
+//! is no role.
 
 use std::io::{self, Read};
 
 use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::raft::view::{RoleKind, VoteRight};
 use crate::trace::states::NodeSet;
@@ -25,30 +27,91 @@ pub(crate) struct Status {
     pub may_vote: bool,
 }
 
+/// The progress of a node's download of a snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DownloadStatus {
+    Begun,
+    Arrived { bytes: u64 },
+    Abandoned,
+    Installed { end: Offset, bytes: u64 },
+}
+
+/// One message of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Report {
+    Status(Status),
+    Download(DownloadStatus),
+}
+
 /// The node's side: it writes to its stdin, which is a socket.
 #[derive(Debug, Default)]
 pub(crate) struct StatusTeller {
     told: Option<Status>,
+    /// The snapshot that the node fetches or installs, and its bytes so far.
+    download: Option<(SnapshotId, u64)>,
 }
 
 impl StatusTeller {
-    /// Sends the status, if it has changed.
+    /// Sends the status and the progress of a download, if they have changed.
     pub fn tell(&mut self, node: &Node) {
-        let status = Status::of(node);
+        let (status, download) = (Status::of(node), node.replica().download());
+        let before = std::mem::replace(&mut self.download, download);
+        let is_same_snapshot = before.map(|(id, _)| id) == download.map(|(id, _)| id);
+        // A download ends before the status that its install causes, and begins after the status that names its source.
+        if let Some((id, _)) = before.filter(|_| !is_same_snapshot) {
+            let size = node.replica().snapshots().find(|(stored, _)| *stored == id).map(|(_, bytes)| bytes);
+            let installed = size.map(|bytes| DownloadStatus::Installed { end: id.end, bytes });
+            send(installed.unwrap_or(DownloadStatus::Abandoned).encode());
+        }
         if self.told.replace(status) != Some(status) {
-            // The parent no longer listens if it was interrupted.
-            let _ = rustix::io::retry_on_intr(|| rustix::io::write(io::stdin(), &status.encode()));
+            send(status.encode());
+        }
+        if !is_same_snapshot && download.is_some() {
+            send(DownloadStatus::Begun.encode());
+        }
+        if let Some((_, bytes)) = download.filter(|_| before != download) {
+            send(DownloadStatus::Arrived { bytes }.encode());
         }
     }
 }
 
-impl Status {
-    /// The next status; `None` at the end of the stream, or after bytes that are no status.
-    pub fn read(from: &mut impl Read) -> Option<Status> {
+fn send(numbers: [u64; 9]) {
+    let bytes = numbers.map(u64::to_be_bytes);
+    // The parent no longer listens if it was interrupted.
+    let _ = rustix::io::retry_on_intr(|| rustix::io::write(io::stdin(), bytes.as_flattened()));
+}
+
+impl Report {
+    /// The next message; `None` at the end of the stream, or after bytes that are no message.
+    pub fn read(from: &mut impl Read) -> Option<Report> {
         let mut bytes = [[0; 8]; 9];
         from.read_exact(bytes.as_flattened_mut()).ok()?;
-        let [role, epoch, leader, high_watermark, log_start, flushed, log_end, voters, may_vote] =
-            bytes.map(u64::from_be_bytes);
+        let download = match bytes.map(u64::from_be_bytes) {
+            [BEGUN, ..] => DownloadStatus::Begun,
+            [ARRIVED, bytes, ..] => DownloadStatus::Arrived { bytes },
+            [ABANDONED, ..] => DownloadStatus::Abandoned,
+            [INSTALLED, bytes, end, ..] => DownloadStatus::Installed { end: Offset(end), bytes },
+            numbers => return Status::decode(numbers).map(Report::Status),
+        };
+        Some(Report::Download(download))
+    }
+}
+
+impl DownloadStatus {
+    fn encode(self) -> [u64; 9] {
+        let (kind, bytes, end) = match self {
+            DownloadStatus::Begun => (BEGUN, 0, 0),
+            DownloadStatus::Arrived { bytes } => (ARRIVED, bytes, 0),
+            DownloadStatus::Abandoned => (ABANDONED, 0, 0),
+            DownloadStatus::Installed { end, bytes } => (INSTALLED, bytes, end.0),
+        };
+        [kind, bytes, end, 0, 0, 0, 0, 0, 0]
+    }
+}
+
+impl Status {
+    fn decode(numbers: [u64; 9]) -> Option<Status> {
+        let [role, epoch, leader, high_watermark, log_start, flushed, log_end, voters, may_vote] = numbers;
         Some(Status {
             role: *RoleKind::ALL.get(usize::try_from(role).ok()?)?,
             epoch: Epoch(epoch.try_into().ok()?),
@@ -78,8 +141,8 @@ impl Status {
         }
     }
 
-    fn encode(&self) -> Vec<u8> {
-        let numbers = [
+    fn encode(&self) -> [u64; 9] {
+        [
             self.role as u64,
             self.epoch.0.into(),
             self.leader.map_or(MISSING, |leader| leader.0.into()),
@@ -89,9 +152,14 @@ impl Status {
             self.log_end.0,
             self.voters.0.into(),
             self.may_vote.into(),
-        ];
-        numbers.map(u64::to_be_bytes).concat()
+        ]
     }
 }
 
 const MISSING: u64 = u64::MAX;
+
+/// The first number of each message about a download.
+const BEGUN: u64 = 100;
+const ARRIVED: u64 = 101;
+const ABANDONED: u64 = 102;
+const INSTALLED: u64 = 103;

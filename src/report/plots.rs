@@ -1,4 +1,5 @@
-//! The numbers of a page's plots: the latency of each operation, the rate of operations, and the spans of faults.
+//! The numbers of a page's plots: the latency of each operation, the rate of operations, the spans of faults, the
+//! parts of outages, and the nodes that catch up.
 //!
 //! Their size does not depend on the number of operations: of many operations at one place of the plot, only the first is
 //! kept. So the plots cover the whole of a history whose page has only a part of its operations. `plots.js` draws them.
@@ -7,7 +8,10 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use crate::history::availability::explanation;
+use crate::history::availability::parts::Part;
 use crate::report::appearance::Subkind;
+use crate::report::availability::measured::Measured;
 use crate::report::{Ending, Operation};
 use crate::time::Instant;
 use crate::trace::states::Course;
@@ -32,9 +36,34 @@ pub(crate) struct Plots {
     counts: [Vec<u64>; ENDINGS],
     /// The beginning, the end and the words of each fault.
     faults: Vec<(u64, u64, String)>,
+    /// One for each outage, if the run has its measurement.
+    explanations: Vec<Explanation>,
+    /// The beginning, the end and the words of each catch-up.
+    #[serde(rename = "catchUps")]
+    catch_ups: Vec<(u64, u64, String)>,
+    /// The same for each download.
+    downloads: Vec<(u64, u64, String)>,
     /// The time whose operations the page has, if it lacks others.
     #[serde(skip_serializing_if = "Option::is_none")]
     listed: Option<(u64, u64)>,
+}
+
+/// The explanation of an outage. Both fields are empty if the nodes show no roles.
+#[derive(Serialize)]
+struct Explanation {
+    line: String,
+    parts: Vec<DrawnPart>,
+}
+
+#[derive(Serialize)]
+struct DrawnPart {
+    from: u64,
+    to: u64,
+    /// The number of its phase, which decides the colour.
+    phase: u8,
+    /// The name of that phase.
+    name: &'static str,
+    words: String,
 }
 
 /// An operation in the plots.
@@ -61,6 +90,9 @@ impl Plots {
             step,
             counts: std::array::from_fn(|_| vec![0; steps]),
             faults: Vec::new(),
+            explanations: Vec::new(),
+            catch_ups: Vec::new(),
+            downloads: Vec::new(),
             listed: None,
         };
         let column_width = duration / COLUMNS as u64 + 1;
@@ -97,6 +129,22 @@ impl Plots {
             plots.add_fault((event.at, Some(until)), words);
         }
         Some(plots)
+    }
+
+    /// The same plots with the parts of the outages, the catch-ups and the downloads of their run.
+    pub fn explaining(self, measured: Option<&Measured>) -> Plots {
+        let Some(Measured { outages, catch_ups, downloads, .. }) = measured else { return self };
+        let drawn = |part: &Part| {
+            let (from, to, phase) = (self.after(part.from), self.after(part.to), part.kind.phase());
+            DrawnPart { from, to, phase: phase as u8, name: phase.name(), words: part.to_string() }
+        };
+        let explained =
+            |parts: &[Part]| Explanation { line: explanation::line(parts), parts: parts.iter().map(drawn).collect() };
+        let named = |from, to, words| (self.after(from), self.after(to), words);
+        let explanations = outages.iter().map(|outage| explained(&outage.parts)).collect();
+        let catch_ups = catch_ups.iter().map(|it| named(it.from, it.to, it.to_string())).collect();
+        let downloads = downloads.iter().map(|it| named(it.from, it.to, it.to_string())).collect();
+        Plots { explanations, catch_ups, downloads, ..self }
     }
 
     /// A fault without an end lasts to the end of the plots.

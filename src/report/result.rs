@@ -192,7 +192,8 @@ pub(crate) fn page_of_run(
     let of_history = of_history(&history, core, &mut finding);
     let is_about_conflict = core.is_some_and(|core| finding::is_about(&summary, core));
     let operations = finding::shown(&history);
-    let plots = Plots::of_run(&operations, events, &states.courses);
+    let availability = serde_json::from_str::<MeasuredKey>(verdict).unwrap_or_default().availability;
+    let plots = Plots::of_run(&operations, events, &states.courses).map(|it| it.explaining(availability.as_ref()));
     let Summary { title, facts, .. } = summary;
     Ok(html::page(&Report {
         title,
@@ -210,7 +211,7 @@ pub(crate) fn page_of_run(
         logged,
         subjects,
         is_about_conflict,
-        availability: serde_json::from_str::<MeasuredKey>(verdict).unwrap_or_default().availability,
+        availability,
         plots,
         ..of_history
     }))

@@ -116,7 +116,7 @@ impl<'r> Runner<'r> {
         let (mut timeline, plan) = (world.cluster.timeline_mut().take_entries(), Rc::clone(world.cluster.plan()));
         let (mut finished, earlier, states) = world.finish_packed();
         if let Some(measured) = states.availability.as_ref().filter(|_| self.options.trace == Trace::Recorded) {
-            run_timeline::add_outages(&mut timeline, measured);
+            run_timeline::add_measured(&mut timeline, measured);
         }
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));

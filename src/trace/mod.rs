@@ -12,6 +12,7 @@ pub(crate) mod codec;
 pub(crate) mod core_log;
 pub(crate) mod event;
 pub(crate) mod packed;
+pub(crate) mod quorum;
 pub(crate) mod recorder;
 pub(crate) mod run_timeline;
 pub(crate) mod states;

@@ -1,12 +1,15 @@
-//! The timeline that `run` prints: the steps of a scenario with their effects, the random faults, the elections and the outages.
+//! The timeline that `run` prints: the steps of a scenario with their effects, the random faults, the elections, the outages, and
+//! the nodes that catch up.
 //!
-//! A timeline should fit on a screen. So a long one only counts its random faults, then its shorter outages, the repetitions of
-//! its steps, and its later elections.
+//! A timeline should fit on a screen. So a long one only counts its random faults, then its shorter downloads, catch-ups and
+//! outages, the repetitions of its steps, and its later elections.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::history::availability::{Availability, Outage};
+use crate::history::availability::catch_ups::{CatchUp, Download};
+use crate::history::availability::parts::Part;
+use crate::history::availability::{Availability, Outage, explanation};
 use crate::ids::Epoch;
 use crate::sort::Sort;
 use crate::text::plain::{counted, rounded};
@@ -42,7 +45,11 @@ pub enum EntryKind {
     Outage {
         outage: Outage,
         partition: Option<String>,
+        /// Empty if the nodes show no roles.
+        parts: Vec<Part>,
     },
+    CatchUp(CatchUp),
+    Download(Download),
     EndOfFaults,
     /// A fault after that end, such as the examiner's.
     LastPhase(String),
@@ -76,12 +83,15 @@ pub struct Reach {
     pub cut: BTreeSet<(u32, u32)>,
 }
 
-/// Adds the outages of a run to its timeline.
-pub(crate) fn add_outages(entries: &mut Vec<Entry>, measured: &Availability) {
-    for outage in measured.outages.iter().flatten() {
-        let kind = EntryKind::Outage { outage: *outage, partition: measured.partition.clone() };
-        entries.push(Entry { at: outage.from, kind, acts: Vec::new() });
+/// Adds the outages, the catch-ups and the downloads of a run to its timeline.
+pub(crate) fn add_measured(entries: &mut Vec<Entry>, measured: &Availability) {
+    let mut add = |at, kind| entries.push(Entry { at, kind, acts: Vec::new() });
+    for &outage in measured.outages.iter().flatten() {
+        let (partition, parts) = (measured.partition.clone(), measured.parts_of(outage).to_vec());
+        add(outage.from, EntryKind::Outage { outage, partition, parts });
     }
+    measured.catch_ups.iter().for_each(|catch_up| add(catch_up.from, EntryKind::CatchUp(*catch_up)));
+    measured.downloads.iter().for_each(|download| add(download.from, EntryKind::Download(download.clone())));
     entries.sort_stable_by_key(|entry| entry.at);
 }
 
@@ -101,9 +111,9 @@ pub(crate) fn short_lines(entries: &[Entry], numbers: &[usize]) -> Vec<String> {
     leave_out(&mut shown, "random fault", &mut |entry| matches!(entry.kind, EntryKind::RandomFault));
     let is_stop = |entry: &Entry| matches!(entry.kind, EntryKind::Consequence | EntryKind::PlannedCrash);
     leave_out(&mut shown, "later stop", &mut after_first(STOPS_KEPT, is_stop));
-    let lengths = BTreeSet::from_iter(entries.iter().filter_map(Entry::outage));
-    let shortest_kept = lengths.into_iter().rev().take(OUTAGES_KEPT).min();
-    leave_out(&mut shown, "shorter outage", &mut |entry| entry.outage().is_some() && entry.outage() < shortest_kept);
+    leave_out(&mut shown, "shorter download", &mut below_longest(entries, Entry::download));
+    leave_out(&mut shown, "shorter catch-up", &mut below_longest(entries, Entry::catch_up));
+    leave_out(&mut shown, "shorter outage", &mut below_longest(entries, Entry::outage));
     let mut seen = BTreeSet::new();
     leave_out(&mut shown, "repeated step", &mut |entry| entry.step().is_some_and(|step| !seen.insert(numbers[step])));
     let is_election = |entry: &Entry| matches!(entry.kind, EntryKind::Election { .. });
@@ -130,6 +140,13 @@ fn after_first(kept: usize, is_meant: impl Fn(&Entry) -> bool) -> impl FnMut(&En
     }
 }
 
+/// A test that holds for the entries of one kind, except for the longest ones. `length_of` gives `None` for other kinds.
+fn below_longest(entries: &[Entry], length_of: fn(&Entry) -> Option<Duration>) -> impl FnMut(&Entry) -> bool {
+    let lengths = BTreeSet::from_iter(entries.iter().filter_map(length_of));
+    let shortest_kept = lengths.into_iter().rev().take(LONGEST_KEPT).min();
+    move |entry| length_of(entry).is_some() && length_of(entry) < shortest_kept
+}
+
 impl Entry {
     /// Its sentence, without its time.
     pub fn text(&self, numbers: &[usize]) -> String {
@@ -140,16 +157,19 @@ impl Entry {
             EntryKind::Consequence => self.deeds(),
             EntryKind::Election { node, epoch: Some(epoch) } => format!("n{node} is elected in epoch {epoch}"),
             EntryKind::Election { node, epoch: None } => format!("n{node} is elected"),
-            EntryKind::Outage { outage, partition } => {
+            EntryKind::Outage { outage, partition, parts } => {
                 let to = partition.as_ref().map_or(String::new(), |name| format!(" to partition {name}"));
                 let length = rounded(outage.length());
-                match outage.is_endless {
+                let told = match outage.is_endless {
                     true => format!(
                         "outage of at least {length:?}, without an end in this run: no write{to} succeeds again"
                     ),
                     false => format!("outage of {length:?}: no write{to} succeeds until {}", seconds(outage.to)),
-                }
+                };
+                if parts.is_empty() { told } else { format!("{told} ⇒ {}", explanation::line(parts)) }
             }
+            EntryKind::CatchUp(catch_up) => catch_up.to_string(),
+            EntryKind::Download(download) => download.to_string(),
             EntryKind::EndOfFaults => "the faults end".to_owned(),
             EntryKind::LastPhase(sentence) => sentence.clone(),
         }
@@ -161,6 +181,14 @@ impl Entry {
 
     fn outage(&self) -> Option<Duration> {
         if let EntryKind::Outage { outage, .. } = self.kind { Some(outage.length()) } else { None }
+    }
+
+    fn catch_up(&self) -> Option<Duration> {
+        if let EntryKind::CatchUp(catch_up) = &self.kind { Some(catch_up.length()) } else { None }
+    }
+
+    fn download(&self) -> Option<Duration> {
+        if let EntryKind::Download(download) = &self.kind { Some(download.length()) } else { None }
     }
 
     fn step(&self) -> Option<usize> {
@@ -242,6 +270,6 @@ const LINES: usize = 15;
 
 /// The entries of each kind that even a long timeline shows.
 const STOPS_KEPT: usize = 2;
-const OUTAGES_KEPT: usize = 2;
+const LONGEST_KEPT: usize = 2;
 const ELECTIONS_KEPT: usize = 3;
 const STEPS_KEPT: usize = 20;

@@ -277,3 +277,31 @@ fn no_node_outlives_an_interrupted_or_killed_run_and_the_next_run_removes_its_fi
         assert_eq!(folders(), 0);
     }
 }
+
+#[test]
+fn real_nodes_explain_their_failover_and_show_their_download() {
+    let keys = json!({
+        "settings": {
+            "fetch_timeout": "600ms", "election_timeout": "300ms", "request_timeout": "600ms",
+            "cleanup": "delete", "snapshot_bytes": 2000, "retention_bytes": 2000, "segment_bytes": 2000
+        },
+        "steps": [
+            { "when": serving(), "let": { "late": "leader" }, "do": { "kill": "late" } },
+            { "after": "5s", "when": { "leader": "agreed" }, "do": { "restart": "late" } },
+            { "after": "2s", "do": "heal" }
+        ]
+    });
+    let (run, _) = play("real-explained", &keys, "", 0);
+    // A stall of the machine leaves a run without figures.
+    let Some(measured) = run.get("availability") else { return };
+    let outages = measured["outages"].as_array().expect("outages");
+    let is_failover = |outage: &&Value| outage["parts"].to_string().contains(r#""loss":"down""#);
+    let outage = outages.iter().find(is_failover).unwrap_or_else(|| panic!("{measured}"));
+    let parts = outage["parts"].as_array().expect("parts");
+    assert!(parts.windows(2).all(|pair| pair[0]["to"] == pair[1]["from"]), "{outage}");
+    assert_eq!([&parts[0]["from"], &parts[parts.len() - 1]["to"]], [&outage["from"], &outage["to"]]);
+    assert!(parts.iter().any(|part| part["kind"] == "election"), "{outage}");
+    let (download, catch_up) = (&measured["downloads"][0], &measured["catch_ups"][0]);
+    assert_eq!((&download["node"], &catch_up["after"]), (&catch_up["node"], &json!("start")), "{measured}");
+    assert!(download["bytes"].as_u64() > Some(0) && download["source"].is_u64(), "{measured}");
+}

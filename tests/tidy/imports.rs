@@ -102,7 +102,7 @@ pub const CRATES: &[(&str, &str)] = &[
     (
         "serde",
         "report trace/brokers trace/timeline outcome check/facts history_files campaign cli/servers/verifiable_producer sim/adapter_protocol \
-         trace/event trace/threads junit adapters/build/junit",
+         trace/event trace/threads history/availability junit adapters/build/junit",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages, and the hashes in a page's policy.

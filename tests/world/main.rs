@@ -49,6 +49,7 @@ mod memory;
 mod mildest;
 mod missed_steps;
 mod namesakes;
+mod outages;
 mod outputs;
 mod places;
 mod plants;

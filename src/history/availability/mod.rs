@@ -11,11 +11,16 @@
 //! | `schedule` | the due times of a client's writes, and the times in which the cluster kept it waiting |
 //! | `outages` | the times in which writes were due and none succeeded |
 //! | [`measure`] | the figures |
+//! | [`parts`], [`explanation`] | the parts of an outage, and their words |
+//! | [`catch_ups`] | the times in which nodes fetched what they had missed |
 
+pub(crate) mod catch_ups;
 pub(crate) mod course;
+pub(crate) mod explanation;
 pub(crate) mod load;
 pub(crate) mod measure;
 mod outages;
+pub(crate) mod parts;
 mod schedule;
 #[cfg(test)]
 mod tests;
@@ -24,6 +29,10 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
+use crate::history::availability::catch_ups::{CatchUp, Download};
+use crate::history::availability::parts::Part;
 use crate::history::operation::Outcome;
 use crate::text::plain::rounded;
 use crate::time::Instant;
@@ -121,7 +130,20 @@ pub struct Availability {
     pub elections: Option<u64>,
     /// The kinds of the measured clients, in words. A history does not show them.
     pub client_kinds: BTreeSet<String>,
+    /// The parts of all outages, in the order of time; `None` if the nodes show no roles.
+    pub parts: Option<Vec<Part>>,
+    /// The longest catch-up that began during the load; `None` if no node returned without all committed records.
+    pub longest_catch_up: Option<Duration>,
+    /// Those above the threshold and those with a download, in the order of time.
+    pub catch_ups: Vec<CatchUp>,
+    /// In the order of time.
+    pub downloads: Vec<Download>,
 }
+
+/// The form of an [`Instant`] in JSON.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Instant")]
+struct Nanoseconds(u64);
 
 /// The reason why the true outages of a run may be longer than the measured ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -175,6 +197,13 @@ impl Availability {
     /// The first of the longest outages.
     pub fn longest_outage(&self) -> Option<Outage> {
         self.outages.iter().flatten().copied().rev().max_by_key(|outage| outage.length())
+    }
+
+    /// The parts that cover one of the outages; empty if the nodes show no roles.
+    pub fn parts_of(&self, outage: Outage) -> &[Part] {
+        let parts = self.parts.as_deref().unwrap_or_default();
+        let place_of = |time: Instant| parts.partition_point(|part| part.from < time);
+        &parts[place_of(outage.from)..place_of(outage.to)]
     }
 
     /// The reason why the clients may have missed an outage above this length.

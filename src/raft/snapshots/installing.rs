@@ -25,7 +25,15 @@ use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::{Download, Install, StoredSnapshot};
 use crate::raft::step::Effect;
-use crate::raft::{Note, SnapshotNote, identity, recovering, verification};
+use crate::raft::{Note, Replica, SnapshotNote, identity, recovering, verification};
+
+impl Replica {
+    /// The snapshot that the replica fetches or installs, and the number of its bytes so far.
+    pub(crate) fn download(&self) -> Option<(SnapshotId, u64)> {
+        let installing = self.ctx.snapshots.install.as_ref().map(|install| (install.snapshot.id, install.bytes));
+        self.ctx.snapshots.download().or(installing)
+    }
+}
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
 pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start: Offset) -> Result<bool, &'static str> {

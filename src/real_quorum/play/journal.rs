@@ -22,12 +22,13 @@ use crate::protocol::errors;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::real_quorum::play::timeline::Timeline;
-use crate::real_quorum::status::Status;
+use crate::real_quorum::status::{DownloadStatus, Status};
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::server::clock::Clock;
 use crate::time::Instant;
 use crate::trace::event::{Act, DownCause, Start, State};
+use crate::trace::quorum::{Belief, LeaderWork, QuorumWatch, Shown};
 use crate::trace::recorder::{Recorder, Trace};
 use crate::trace::run_timeline::EntryKind;
 use crate::trace::{EventId, EventKind, Place};
@@ -54,6 +55,7 @@ pub(super) struct Journal {
     pub written_at: Instant,
     pub course: Course,
     pub measured: MeasuredClients,
+    pub watch: QuorumWatch,
     /// The nodes that have lost their disks, and do not vote again yet.
     wiped: BTreeSet<HostId>,
     leader_by_epoch: BTreeMap<Epoch, HostId>,
@@ -95,6 +97,7 @@ impl SharedJournal {
             wiped: BTreeSet::new(),
             course: course_of(plan),
             measured: MeasuredClients::of_plan(plan),
+            watch: QuorumWatch::new(nodes, plan.outage_threshold(), Shown { roles: true, commits: true, votes: false }),
             leader_by_epoch: BTreeMap::new(),
             committed: Offset::ZERO,
             starts: vec![0; nodes],
@@ -128,6 +131,7 @@ impl Journal {
     pub fn on_status(&mut self, node: HostId, status: Status) {
         let (place, Status { role, epoch, leader, high_watermark, .. }) = (Place::Node(node.0), status);
         let before = self.seen.statuses[node.index()].replace(status);
+        self.watch_status(node, before, status);
         if before.is_none() {
             let incarnation = self.starts[node.index()];
             self.starts[node.index()] += 1;
@@ -153,8 +157,23 @@ impl Journal {
         }
     }
 
+    /// A node has told of its download.
+    pub fn on_download(&mut self, node: HostId, download: DownloadStatus) {
+        let (now, downloads) = (self.now(), &mut self.watch.downloads);
+        match download {
+            DownloadStatus::Begun => {
+                let leader = self.seen.statuses[node.index()].and_then(|status| status.leader);
+                downloads.on_begun(now, node.0, leader.map(|leader| leader.0));
+            }
+            DownloadStatus::Arrived { bytes } => downloads.on_bytes(node.0, bytes),
+            DownloadStatus::Abandoned => downloads.on_abandoned(now, node.0, None),
+            DownloadStatus::Installed { end, bytes } => downloads.on_installed(now, node.0, end, Some(bytes)),
+        }
+    }
+
     /// A process has ended, and its last status has arrived.
     pub fn on_down(&mut self, node: HostId) {
+        self.watch.on_down(self.now(), node.0);
         self.seen.statuses[node.index()] = None;
         self.record(Place::Node(node.0), EventKind::Down { cause: DownCause::ProcessEnded });
     }
@@ -205,6 +224,30 @@ impl Journal {
     /// The service that the clients have seen until then; `None` if they have had no operation.
     pub fn availability(&self, until: Instant) -> Option<Availability> {
         self.measured.measure(&self.course, &self.leaders, until)
+    }
+
+    /// The same with the parts of the outages, for a run that has ended at this time.
+    pub fn explained_availability(&mut self, until: Instant) -> Option<Availability> {
+        let measured = self.availability(until)?;
+        Some(self.watch.finish(self.now(), self.course.load_end, measured))
+    }
+
+    fn watch_status(&mut self, node: HostId, before: Option<Status>, status: Status) {
+        let (now, Status { role, epoch, leader, high_watermark, flushed, log_end, .. }) = (self.now(), status);
+        let belief = Belief { role, epoch, leader: leader.map(|leader| leader.0) };
+        match before {
+            None => self.watch.on_started(now, node.0, belief, Some(log_end)),
+            Some(before) if (before.role, before.epoch, before.leader) == (role, epoch, leader) => {}
+            Some(_) => self.watch.on_belief(now, node.0, belief),
+        }
+        if let Some(end) = high_watermark.filter(|_| before.is_none_or(|before| before.high_watermark < high_watermark))
+        {
+            self.watch.on_high_watermark(now, node.0, end);
+        }
+        if role == RoleKind::Leader {
+            let (has_uncommitted, sync) = (high_watermark < Some(log_end), (flushed < log_end).then_some(flushed.0));
+            self.watch.on_leader_work(now, node.0, LeaderWork { has_uncommitted, sync });
+        }
     }
 
     fn on_returned(&mut self, now: Instant, (client, serial): (ClientId, u64), outcome: Outcome) -> usize {

@@ -13,7 +13,7 @@ use crate::interpreter::cluster::Process;
 use crate::real_quorum::members::{ExitedNode, Members, Signal, SystemError, system};
 use crate::real_quorum::play::journal::SharedJournal;
 use crate::real_quorum::play::timeline::Lasts;
-use crate::real_quorum::status::Status;
+use crate::real_quorum::status::Report;
 use crate::real_quorum::torture::RoundError;
 use crate::time::Instant;
 use crate::trace::event::{Act, Deed};
@@ -176,8 +176,11 @@ impl Nodes {
         socket.set_read_timeout(None)?;
         let (mut reader, journal) = (BufReader::new(socket.try_clone()?), self.journal.clone());
         let read = move || {
-            while let Some(status) = Status::read(&mut reader) {
-                journal.lock().on_status(node, status);
+            while let Some(report) = Report::read(&mut reader) {
+                match report {
+                    Report::Status(status) => journal.lock().on_status(node, status),
+                    Report::Download(download) => journal.lock().on_download(node, download),
+                }
             }
         };
         Ok((socket, thread::Builder::new().name("kraftbed-status".into()).spawn(read)?))

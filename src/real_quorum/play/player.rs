@@ -35,6 +35,7 @@ use crate::server::clock::Clock;
 use crate::server::data::storage::random_uuid;
 use crate::time::Instant;
 use crate::trace::event::Act;
+use crate::trace::quorum::Access;
 use crate::trace::run_timeline::EntryKind;
 
 /// A run under way. The fields end in their order: the threads, the processes, the relays, and then the ports and the folder.
@@ -183,6 +184,23 @@ impl<'p> Player<'p> {
             let Some(status) = self.status(node) else { continue };
             self.progress.reached(node, status.high_watermark, status.log_end);
             self.log_starts[node.index()] = status.log_start;
+        }
+        let access = Vec::from_iter(self.nodes.all().map(|node| self.access_of(node)));
+        let log_end = |node| self.status(HostId(node)).map(|status| status.log_end);
+        let mut journal = self.journal.lock();
+        let now = journal.now();
+        journal.watch.on_access(now, |node| (access[node as usize], log_end(node)));
+    }
+
+    fn access_of(&self, node: HostId) -> Access {
+        let is_cut = |other: HostId| self.links.is_cut((node, other)) || self.links.is_cut((other, node));
+        let mut clients = (0..self.client_count()).map(|client| HostId((self.node_count() + client) as u32));
+        Access {
+            is_paused: self.nodes.is_paused(node),
+            is_voter: self.seen.voters.contains(&node),
+            is_outside: false,
+            lacks_clients: clients.len() > 0 && clients.all(is_cut),
+            cut_from: self.nodes.all().filter(|&other| other != node && is_cut(other)).map(|other| other.0).collect(),
         }
     }
 

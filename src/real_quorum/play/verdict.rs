@@ -34,7 +34,7 @@ use crate::scenario::drawn::Plan;
 use crate::text::plain::rounded;
 use crate::time::Instant;
 use crate::trace::Place;
-use crate::trace::run_timeline::{EntryKind, add_outages};
+use crate::trace::run_timeline::{EntryKind, add_measured};
 use crate::trace::states::NodeStates;
 
 /// The reason why a cluster is not quiet.
@@ -228,8 +228,8 @@ fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
         let now = journal.now();
         journal.recorder.record(now, place, || event::of_violation(violation));
     }
-    let (availability, mut timeline) = (journal.availability(at), std::mem::take(&mut journal.timeline));
-    availability.iter().for_each(|measured| add_outages(&mut timeline.entries, measured));
+    let (availability, mut timeline) = (journal.explained_availability(at), std::mem::take(&mut journal.timeline));
+    availability.iter().for_each(|measured| add_measured(&mut timeline.entries, measured));
     let mut recorder = std::mem::take(&mut journal.recorder);
     let states = NodeStates { availability, courses: timeline.courses, ..std::mem::take(&mut recorder.states) };
     let outcome = Outcome {

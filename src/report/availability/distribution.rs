@@ -53,7 +53,8 @@ impl Distributions {
     pub fn add(&mut self, scenario: &str, seed: u64, run: &RunFigures, conditions: impl FnOnce() -> Conditions) {
         self.measurement.entry(scenario.to_owned()).or_insert_with(conditions).add(run);
         let RunFigures::Measured(run) = run else { return };
-        for (figure, value) in Figure::ALL.into_iter().filter_map(|figure| Some((figure, figure.of(run)?))) {
+        let figures = Figure::ALL.into_iter().chain(Figure::PHASES);
+        for (figure, value) in figures.filter_map(|figure| Some((figure, figure.of(run)?))) {
             let counts = BTreeMap::from([(rounded_up(value), 1)]);
             self.join_one(scenario, figure, Distribution { counts, worst: Worst { value, seed } });
         }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::history::availability::parts::{Part, Phase};
 use crate::history::availability::{Availability, Outage, Share};
 use crate::text::plain;
 
@@ -12,6 +13,27 @@ use crate::text::plain;
 pub enum Figure {
     #[serde(rename = "longest_outage_microseconds")]
     LongestOutage,
+    /// The parts `no_majority` of the longest outage. This figure and the next six add up to that outage.
+    #[serde(rename = "no_majority_microseconds")]
+    NoMajority,
+    /// Its parts `unnoticed`.
+    #[serde(rename = "noticing_microseconds")]
+    Noticing,
+    /// Its parts `failed_round` and `waiting_again`.
+    #[serde(rename = "failed_rounds_microseconds")]
+    FailedRounds,
+    /// Its parts `election`.
+    #[serde(rename = "winning_round_microseconds")]
+    WinningRound,
+    /// Its parts `first_commit`.
+    #[serde(rename = "first_commit_microseconds")]
+    FirstCommit,
+    /// Its part `finding_leader`.
+    #[serde(rename = "finding_leader_microseconds")]
+    FindingLeader,
+    /// Its other parts.
+    #[serde(rename = "with_leader_microseconds")]
+    WithLeader,
     #[serde(rename = "total_outage_microseconds")]
     TotalOutage,
     #[serde(rename = "median_latency_microseconds")]
@@ -29,10 +51,14 @@ pub enum Figure {
     Unsuccessful,
     #[serde(rename = "elections")]
     Elections,
+    /// Only of the runs in which a node returned without all committed records.
+    #[serde(rename = "longest_catch_up_microseconds")]
+    LongestCatchUp,
 }
 
 impl Figure {
-    pub const ALL: [Figure; 8] = [
+    /// The figures that a comparison judges.
+    pub const ALL: [Figure; 9] = [
         Figure::LongestOutage,
         Figure::TotalOutage,
         Figure::MedianLatency,
@@ -41,7 +67,33 @@ impl Figure {
         Figure::LateWritesOfWorstClient,
         Figure::Unsuccessful,
         Figure::Elections,
+        Figure::LongestCatchUp,
     ];
+
+    /// The phases of the longest outage. They get no verdict, because one may grow while the outage shrinks.
+    pub const PHASES: [Figure; 7] = [
+        Figure::NoMajority,
+        Figure::Noticing,
+        Figure::FailedRounds,
+        Figure::WinningRound,
+        Figure::FirstCommit,
+        Figure::FindingLeader,
+        Figure::WithLeader,
+    ];
+
+    /// `None` unless it is one of [`Figure::PHASES`].
+    pub fn phase(self) -> Option<Phase> {
+        match self {
+            Figure::NoMajority => Some(Phase::NoMajority),
+            Figure::Noticing => Some(Phase::Noticing),
+            Figure::FailedRounds => Some(Phase::FailedRounds),
+            Figure::WinningRound => Some(Phase::Election),
+            Figure::FirstCommit => Some(Phase::FirstCommit),
+            Figure::FindingLeader => Some(Phase::FindingLeader),
+            Figure::WithLeader => Some(Phase::WithLeader),
+            _ => None,
+        }
+    }
 
     /// Its name for people.
     pub fn name(self) -> &'static str {
@@ -54,6 +106,8 @@ impl Figure {
             Figure::LateWritesOfWorstClient => "late, worst client",
             Figure::Unsuccessful => "failed or open",
             Figure::Elections => "elections",
+            Figure::LongestCatchUp => "longest catch-up",
+            _ => self.phase().expect("invariant: the other figures are phases").name(),
         }
     }
 
@@ -80,7 +134,18 @@ impl Figure {
             Figure::LateWritesOfWorstClient => run.worst_client.map(|(_, share)| share.rest_per_million()),
             Figure::Unsuccessful => run.began.map(|_| run.failed + run.open),
             Figure::Elections => run.elections,
+            Figure::LongestCatchUp => run.longest_catch_up.map(microseconds),
+            _ => {
+                let parts = run.longest_outage().map_or(&[][..], |outage| run.parts_of(outage));
+                let of_phase = parts.iter().filter(|part| Some(part.kind.phase()) == self.phase());
+                run.parts.is_some().then(|| microseconds(of_phase.map(Part::length).sum()))
+            }
         }
+    }
+
+    /// Whether a run may lack it although nothing is wrong with its measurement. A limit on regressions does not need such a figure.
+    pub fn is_optional(self) -> bool {
+        self == Figure::LongestCatchUp
     }
 
     /// Whether other clients would have other values in the same cluster.

@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::history::availability::catch_ups::{CatchUp, Download};
+use crate::history::availability::parts::Part;
 use crate::history::availability::{Availability, Outage, Share};
 use crate::report::availability::figure::percentage;
 use crate::text::plain::{self, counted};
@@ -52,10 +54,19 @@ pub(crate) struct Measured {
     /// The number of elections during the measurement.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub elections: Option<u64>,
+    /// The duration of the longest catch-up that began during the load.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub longest_catch_up_nanoseconds: Option<u64>,
+    /// The catch-ups above the threshold and those with a download, in the order of time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub catch_ups: Vec<CatchUp>,
+    /// The downloads of snapshots, in the order of time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub downloads: Vec<Download>,
 }
 
 /// An outage, in nanoseconds of the run or history.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Span {
     /// The beginning.
     pub from: u64,
@@ -64,6 +75,9 @@ pub(crate) struct Span {
     /// Only if no write succeeded afterwards. Then the outage lasted at least until `to`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub endless: bool,
+    /// Only if the nodes show their roles: the explanation, in the order of time.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub parts: Vec<Part>,
 }
 
 /// The writes that succeeded within the threshold, from their due times.
@@ -117,7 +131,12 @@ impl Measured {
     /// The stored form of a measurement.
     pub fn of(run: &Availability) -> Measured {
         let nanoseconds = |time: Duration| time.as_nanos() as u64;
-        let span = |outage: &Outage| Span { from: outage.from.0, to: outage.to.0, endless: outage.is_endless };
+        let span = |outage: &Outage| Span {
+            from: outage.from.0,
+            to: outage.to.0,
+            endless: outage.is_endless,
+            parts: run.parts_of(*outage).to_vec(),
+        };
         let outages = Vec::from_iter(run.outages.iter().flatten().map(span));
         let served = |client, Share { part, due }| Served { client, in_time: part, due };
         let lengths = run.outages.as_ref().map(|_| outages.iter().map(|outage| outage.to - outage.from));
@@ -141,6 +160,9 @@ impl Measured {
             failed: run.failed,
             open: run.open,
             elections: run.elections,
+            longest_catch_up_nanoseconds: run.longest_catch_up.map(nanoseconds),
+            catch_ups: run.catch_ups.clone(),
+            downloads: run.downloads.clone(),
         }
     }
 
@@ -170,7 +192,9 @@ impl Measured {
             self.latency_nanoseconds.map(|it| format!("latency: median {}, p99 {}", time(it.median), time(it.p99)));
         let unsuccessful = format!("{} failed, {} open", self.failed, self.open);
         let elections = self.elections.map(|elections| counted(elections, "election"));
-        let parts = Vec::from_iter([Some(outages), latency, Some(unsuccessful), elections].into_iter().flatten());
+        let catch_up = self.longest_catch_up_nanoseconds.map(|longest| format!("longest catch-up {}", time(longest)));
+        let parts =
+            Vec::from_iter([Some(outages), latency, Some(unsuccessful), elections, catch_up].into_iter().flatten());
         plain::line(format_args!("availability: {}", parts.join("; ")))
     }
 

@@ -73,7 +73,10 @@ impl<'a> Table<'a> {
         let mut lines = Vec::new();
         for (scenario, rows) in shown {
             lines.push(columns(&plain::line(format_args!("availability of {scenario}")), HEADS.map(str::to_owned)));
-            lines.extend(rows.iter().map(|(figure, row)| columns(&format!("  {}", figure.name()), row.cells(*figure))));
+            for (figure, row) in shown_rows(rows) {
+                let indent = if figure.phase().is_some() { "    " } else { "  " };
+                lines.push(columns(&format!("{indent}{}", figure.name()), row.cells(figure)));
+            }
             lines.extend(self.remarks(scenario).into_iter().map(|remark| format!("  {remark}")));
             let longest = rows.get(&Figure::LongestOutage).filter(|row| row.distribution.worst.value > 0);
             lines.extend(
@@ -94,7 +97,7 @@ impl<'a> Table<'a> {
                 rows.get(&Figure::LongestOutage).map(|row| Figure::LongestOutage.words(row.distribution.worst.value));
             let summary =
                 escaped_text(scenario) + &worst.map_or(String::new(), |worst| format!(": longest outage {worst}"));
-            let rows = String::from_iter(rows.iter().map(|(figure, row)| row.html(*figure)));
+            let rows = String::from_iter(shown_rows(rows).map(|(figure, row)| row.html(figure)));
             let note = |remark: String| format!("<p class=\"note\">{remark}.</p>");
             let remarks = String::from_iter(self.remarks(scenario).into_iter().map(note));
             format!(
@@ -107,7 +110,7 @@ impl<'a> Table<'a> {
             tables => format!(
                 "<section id=\"availability\">\n<h2>Availability</h2>\n<p class=\"note\">Each run has one value of each figure. An \
                  outage is a time above the threshold in which a write is due and none succeeds. A write is late if it does not \
-                 succeed within the threshold.</p>\n{tables}</section>\n"
+                 succeed within the threshold. The indented rows are the parts of each run's longest outage.</p>\n{tables}</section>\n"
             ),
         }
     }
@@ -132,8 +135,17 @@ impl Percentiles<'_> {
     fn html(&self, figure: Figure) -> String {
         let cells = String::from_iter(self.cells(figure).map(|cell| format!("<td class=\"number\">{cell}</td>")));
         let replay = escaped_text(self.replay.as_deref().unwrap_or_default());
-        format!("<tr><th scope=\"row\">{}</th>{cells}<td><code>{replay}</code></td></tr>\n", figure.name())
+        let class = if figure.phase().is_some() { " class=\"phase\"" } else { "" };
+        format!("<tr><th scope=\"row\"{class}>{}</th>{cells}<td><code>{replay}</code></td></tr>\n", figure.name())
     }
+}
+
+/// All rows but the phases that no run has had.
+fn shown_rows<'r, 'a>(
+    rows: &'r BTreeMap<Figure, Percentiles<'a>>,
+) -> impl Iterator<Item = (Figure, &'r Percentiles<'a>)> {
+    let rows = rows.iter().map(|(figure, row)| (*figure, row));
+    rows.filter(|(figure, row)| figure.phase().is_none() || row.distribution.worst.value > 0)
 }
 
 const HEADS: [&str; 6] = ["runs", "median", "p90", "p99", "worst", "its seed"];

@@ -132,7 +132,8 @@ impl<'a> Compared<'a> {
     fn unjudged_words(&self) -> Option<String> {
         let cells = || self.rows.iter().flat_map(|row| (1..self.sides.len()).map(move |side| (row, side)));
         let is_judged = |cell: &Cell<'_>| cell.verdict.as_ref().is_some_and(|verdict| verdict.has_enough_runs);
-        let unjudged = Vec::from_iter(cells().filter(|(row, side)| !is_judged(&row.cells[*side])));
+        let needed = cells().filter(|(row, _)| !row.figure.is_optional());
+        let unjudged = Vec::from_iter(needed.filter(|(row, side)| !is_judged(&row.cells[*side])));
         let Some(&(row, side)) = unjudged.first() else {
             let why = "a scenario has no figures to compare, as the notes above say";
             return self.has_scenario_without_rows.then(|| why.to_owned());

@@ -1,21 +1,30 @@
 'use strict'
 // Two plots over the whole run, as Jepsen draws them: the latency of each operation, and the rate of operations. Faults are shaded,
-// a dashed line is a new leader, and a bar above the plots is an outage. `plots.rs` prepares the numbers. Times count from `data.from`.
+// a dashed line is a new leader, and a bar above the plots is an outage, in the colours of its parts. Below it are the nodes that catch up.
+// `plots.rs` prepares the numbers. Times count from `data.from`.
 
 const Plots = (() => {
   /** @typedef {{ from: number, to: number }} Span */
   /** @typedef {Span & { words: string }} Named */
+  /** @typedef {Named & { phase: number, name: string }} Part */
+  /** @typedef {Span & { line: string, parts: Part[] }} Outage */
   /** @typedef {CanvasRenderingContext2D} Pen */
   const { element } = Finding
   const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id))
   const canvas = /** @type {HTMLCanvasElement} */ (byId('plot'))
   const data = Run.plots
   const [LEFT, RIGHT, HEIGHT] = [58, 8, 300]
+  const named = (/** @type {[number, number, string][]} */ spans) => spans.map(([from, to, words]) => ({ from, to, words }))
+  const [catchUps, downloads] = [named(data?.catchUps ?? []), named(data?.downloads ?? [])]
+  const recoveries = [...catchUps, ...downloads]
+  const SHIFT = recoveries.length > 0 ? 14 : 0
   // The upper and lower edge of each part. `open` has the operations that never ended.
-  const PARTS = { leaders: [0, 14], outages: [16, 26], open: [30, 42], latency: [46, 180], rate: [204, 280] }
+  const PARTS = { leaders: [0, 14], outages: [16, 26], catchUps: [30, 40], open: [30 + SHIFT, 42 + SHIFT], latency: [46 + SHIFT, 180], rate: [204, 280] }
   const [TOP, BOTTOM] = [PARTS.open[0], PARTS.rate[1]]
   // By the number of an operation's ending.
   const OUTCOMES = [{ name: 'ok', colour: 'fetch', dash: [] }, { name: 'failed', colour: 'bad', dash: [5, 2] }, { name: 'unknown', colour: 'unsure', dash: [2, 2] }]
+  // By the number of a part's phase.
+  const PHASES = ['down', 'bad', 'candidate', 'leader', 'hw', 'fetch', 'resigned']
   const BUTTONS_MAX = 12
   const REACH = 5 // so many pixels beside a mark still count as the mark
   const ROUNDING = 256 // the nanoseconds that a number loses of a wall clock's time
@@ -25,10 +34,11 @@ const Plots = (() => {
   const start = Number(BigInt(data.from) - Run.origin)
   /** @type {[number, number, number][]} The time of the call, the latency or -1, and the ending. */
   const points = data.points
-  /** @type {Named[]} */
-  const faults = data.faults.map(([from, to, words]) => ({ from, to, words }))
-  /** @type {Span[]} */
-  const outages = (Run.availability?.outages ?? []).map(({ from, to }) => ({ from: from - Number(data.from), to: to - Number(data.from) }))
+  const faults = named(data.faults)
+  /** @type {Outage[]} */
+  const outages = (Run.availability?.outages ?? []).map(({ from, to }, index) =>
+    ({ from: from - Number(data.from), to: to - Number(data.from), line: '', parts: [], ...data.explanations[index] }))
+  const parts = outages.flatMap(outage => outage.parts)
   const leaders = [...Nodes.of].flatMap(([place, { role }]) => [...role.at]
     .filter((_, index) => Run.roles[role.value[index]] === 'leader')
     .map(row => ({ at: Run.at[row] - start, name: Run.places[place], role: Run.roleName(Run.roles.indexOf('leader')) })))
@@ -78,6 +88,7 @@ const Plots = (() => {
     for (const share of [0, 0.5, 1]) gridLine(pen, `${short(rateMax * share)}/s`, within(PARTS.rate, share))
     if (points.some(([, latency]) => latency < 0)) pen.fillText('no end', LEFT - 5, toY(-1) - 2)
     if (outages.length > 0) pen.fillText('outage', LEFT - 5, within(PARTS.outages, 0.5))
+    if (recoveries.length > 0) pen.fillText('catch-up', LEFT - 5, within(PARTS.catchUps, 0.5))
     if (leaders.length > 0) pen.fillText('leader', LEFT - 5, within(PARTS.leaders, 0.5))
     // A wall clock has too many digits for an axis.
     const zero = Run.origin > 0n ? 0 : start
@@ -99,8 +110,16 @@ const Plots = (() => {
     pen.fill()
     pen.globalAlpha = 1
     for (const { from } of faults) pen.fillRect(toX(from), PARTS.rate[0] - 16, 1.5, 8)
-    pen.fillStyle = Lanes.colours.bad
-    for (const { from, to } of outages) pen.fillRect(toX(from), PARTS.outages[0], Math.max(toX(to) - toX(from), 2), PARTS.outages[1] - PARTS.outages[0])
+    for (const outage of outages) drawBar(pen, outage, PARTS.outages, 'bad')
+    for (const part of parts) drawBar(pen, part, PARTS.outages, PHASES[part.phase])
+    for (const catchUp of catchUps) drawBar(pen, catchUp, PARTS.catchUps, 'follower')
+    for (const download of downloads) drawBar(pen, download, [PARTS.catchUps[0] + 3, PARTS.catchUps[1] - 3], 'accent')
+  }
+
+  /** @param {Pen} pen @param {Span} span @param {number[]} edges @param {string} colour */
+  function drawBar(pen, { from, to }, [top, bottom], colour) {
+    pen.fillStyle = Lanes.colours[colour]
+    pen.fillRect(toX(from), top, Math.max(toX(to) - toX(from), 2), bottom - top)
   }
 
   /** @param {Pen} pen */
@@ -200,6 +219,8 @@ const Plots = (() => {
       `${moment(at)}: ${OUTCOMES.map(({ name }, ending) => `${short(rates[ending][step])}/s ${name}`).join(', ')}`,
       ...operations.map(([call, latency, ending]) => `call at ${moment(call)}: ${OUTCOMES[ending].name}, ${latency < 0 ? 'no end' : `after ${lasting(latency)}`}`),
       ...outages.filter(outage => covers(outage, x)).slice(0, 1).map(outage => `outage of ${describe(outage)}; click for its events`),
+      ...parts.filter(({ from, to }) => from <= at && at < to).map(({ words }) => `here: ${words}`),
+      ...recoveries.filter(recovery => covers(recovery, x)).slice(0, 3).map(({ words }) => words),
       ...leaders.filter(leader => Math.abs(toX(leader.at) - x) <= REACH).slice(0, 3).map(({ name, role }) => `${name} becomes ${role}`),
       ...faults.filter(fault => covers(fault, x)).slice(0, 5).map(({ words }) => `fault: ${words}`),
     ].join('\n')
@@ -212,17 +233,58 @@ const Plots = (() => {
     return near.find(({ from, to }) => from <= at && at <= to) ?? near[0] ?? { from: at, to: fromX(x + REACH) }
   }
 
-  // The longest outages, in the order of time.
-  function buttons() {
-    const longest = [...outages].sort((one, other) => other.to - other.from - (one.to - one.from)).slice(0, BUTTONS_MAX)
+  /** The longest spans, in the order of time. @template {Span} T @param {T[]} spans */
+  function longestOf(spans) {
+    const longest = [...spans].sort((one, other) => other.to - other.from - (one.to - one.from)).slice(0, BUTTONS_MAX)
+    return longest.sort((one, other) => one.from - other.from)
+  }
+
+  /** @param {Span} span @param {string} text */
+  function buttonFor(span, text) {
+    const button = element('button', 'jump', text)
+    button.type = 'button'
+    button.addEventListener('click', () => show(span))
+    return button
+  }
+
+  /** A piece in the colour of a part's phase. @param {Part} part */
+  function pieceOf({ phase }) {
+    const piece = element('i', 'phase', '')
+    piece.style.background = `var(--${PHASES[phase]})`
+    return piece
+  }
+
+  /** A button, a bar of the parts, and their words. @param {Outage} outage */
+  function explained(outage) {
+    const [row, bar] = [element('span', 'explained', ''), element('span', 'parts', '')]
+    for (const part of outage.parts) {
+      const piece = pieceOf(part)
+      piece.style.flexGrow = String((1000 * (part.to - part.from)) / (outage.to - outage.from))
+      piece.title = part.words
+      bar.append(piece)
+    }
+    row.append(buttonFor(outage, describe(outage)), bar, element('span', '', outage.line))
+    return row
+  }
+
+  function listOutages() {
+    const longest = longestOf(outages)
     byId('outages').hidden = outages.length === 0
     byId('outages').append(outages.length > longest.length ? `The ${longest.length} longest outages:` : 'Outages:')
-    for (const outage of longest.sort((one, other) => one.from - other.from)) {
-      const button = element('button', 'jump', describe(outage))
-      button.type = 'button'
-      button.addEventListener('click', () => show(outage))
-      byId('outages').append(button)
+    const phases = [...new Map(parts.map(part => [part.phase, part])).values()].sort((one, other) => one.phase - other.phase)
+    for (const part of phases) {
+      const key = element('span', '', '')
+      key.append(pieceOf(part), ` ${part.name}`)
+      byId('outages').append(key)
     }
+    byId('outages').append(...longest.map(outage => (outage.parts.length > 0 ? explained(outage) : buttonFor(outage, describe(outage)))))
+  }
+
+  function listRecoveries() {
+    const longest = longestOf(recoveries)
+    byId('recoveries').hidden = recoveries.length === 0
+    byId('recoveries').append(`${recoveries.length > longest.length ? `The ${longest.length} longest catch-ups` : 'Catch-ups'} and downloads (the thin bars):`)
+    byId('recoveries').append(...longest.map(recovery => buttonFor(recovery, `${moment(recovery.from)}: ${recovery.words}`)))
   }
 
   function build() {
@@ -233,7 +295,8 @@ const Plots = (() => {
     byId('thinned').hidden = !data.isThinned
     byId('whole').hidden = data.listed === undefined
     byId('elected').hidden = leaders.length === 0
-    buttons()
+    listOutages()
+    listRecoveries()
     canvas.addEventListener('click', event => show(spanAt(event)))
     canvas.addEventListener('pointermove', event => Main.showTip(wordsAt(event), event))
     canvas.addEventListener('pointerleave', () => { byId('tip').hidden = true })

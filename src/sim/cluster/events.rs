@@ -67,6 +67,7 @@ impl Cluster<'_> {
             self.follow_voters();
         }
         self.monitor.record_logs(view_of!(self));
+        self.monitor.follow_access(view_of!(self));
         self.record_faults();
         self.end_courses();
         self.end_timeline_faults();

@@ -134,6 +134,7 @@ impl Cluster<'_> {
         }
         let incarnation = state.incarnation;
         self.note(|| Act::on(host.0, Deed::Continues));
+        self.monitor.on_access_changed();
         let state = &mut self.hosts[host];
         state.work.continues(self.now);
         for waiting in std::mem::take(&mut state.waiting) {

@@ -48,6 +48,7 @@ impl Cluster<'_> {
         }
         self.hosts[host].follow_damage_note(event);
         self.record_state(host, || state_of(event, &note));
+        self.monitor.watch_snapshot_note(view_of!(self), host, &note);
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }
 

@@ -87,6 +87,7 @@ impl Cluster<'_> {
             .filter(|(is_so, _)| *is_so)
             .for_each(|(_, mark)| self.monitor.coverage_mut().count_situation(Situation::Voters(mark)));
         self.roster.follow(&keys);
+        self.monitor.on_access_changed();
         self.membership.committed = keys;
     }
 }

@@ -10,15 +10,15 @@ use bytes::Bytes;
 
 use crate::check::Evidence;
 use crate::check::step::{ClientRequest, ResponseFrame};
-use crate::ids::{Epoch, Offset};
+use crate::history::availability::parts::RefusalReason;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::{Api, errors};
-use crate::raft::RoleKind;
-use crate::raft::message::{ErrorCode, Request, ResponseBody};
+use crate::raft::message::{ErrorCode, ResponseBody};
 use crate::sim::HostId;
 use crate::sim::monitor::client_frames::{self, ToClient};
 use crate::sim::monitor::contents;
 use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
+use crate::sim::monitor::quorum::{Ballot, log_of};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 use crate::trace::Place;
@@ -56,14 +56,6 @@ struct Sent {
     /// `None` unless the request is one of Kafka's protocol.
     start: Option<RequestStart>,
     of_client: Option<ClientRequest>,
-}
-
-/// The claims in a request for a vote.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Ballot {
-    pub epoch: Epoch,
-    /// The last epoch and the end of the candidate's log.
-    pub log: (Epoch, Offset),
 }
 
 #[derive(Debug)]
@@ -127,12 +119,11 @@ impl Exchanges {
         let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return message };
         let name = request_name(cluster, start.key);
         let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
-        let (purpose, ballot) = match request {
-            Some(Request::Vote(vote)) => {
-                let log = (vote.last_epoch.unwrap_or_default(), vote.last_offset.unwrap_or_default());
-                (if vote.pre_vote { Purpose::PreVote } else { Purpose::Vote }, Some(Ballot { epoch: vote.epoch, log }))
-            }
-            _ => (Purpose::Other, None),
+        let ballot = request.and_then(Ballot::of_request);
+        let purpose = match ballot {
+            Some(Ballot { is_pre_vote: true, .. }) => Purpose::PreVote,
+            Some(_) => Purpose::Vote,
+            None => Purpose::Other,
         };
         let unnamed =
             || Message::Request { name: name.to_owned(), version: None, correlation: start.correlation, content: None };
@@ -231,20 +222,19 @@ impl Exchanges {
 
     /// The first reason in the receiver's state to refuse the last request for a vote on this route.
     fn reason_to_refuse(&self, cluster: &ClusterView<'_>, route: &Route) -> Option<String> {
-        let Ballot { epoch, log } = self.0.get(route)?.ballot?;
+        let ballot = self.0.get(route)?.ballot?;
         let host = cluster.hosts.get(route.to?.index())?;
-        let view = host.view()?;
-        let own = host.marks.view().log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
-        let other_vote = view.vote.filter(|key| key.id.0 != route.from.0 && route.purpose == Purpose::Vote);
-        Some(match (other_vote, view.leader) {
-            _ if view.epoch > epoch => format!("it is in the later epoch {}", view.epoch),
-            _ if view.is_recovering || view.is_unsure => "it has lost data and has not recovered".to_owned(),
-            _ if own.0 > log.0 => format!("its log ends in the later epoch {}", own.0),
-            _ if own > log => format!("its log is longer, up to {}", own.1),
-            _ if view.role == RoleKind::Leader => "it leads".to_owned(),
-            (Some(vote), _) if view.epoch == epoch => format!("it has voted for n{}", vote.id),
-            (_, Some(leader)) if view.role == RoleKind::Follower => format!("it follows n{leader}"),
-            _ => return None,
+        let (view, (last_epoch, log_end)) = (host.view()?, log_of(host));
+        Some(match ballot.reason_to_refuse(host)? {
+            RefusalReason::LaterEpoch => format!("it is in the later epoch {}", view.epoch),
+            RefusalReason::LostData => "it has lost data and has not recovered".to_owned(),
+            RefusalReason::LongerLog if last_epoch > ballot.log.0 => {
+                format!("its log ends in the later epoch {last_epoch}")
+            }
+            RefusalReason::LongerLog => format!("its log is longer, up to {log_end}"),
+            RefusalReason::Leads => "it leads".to_owned(),
+            RefusalReason::VotedForOther => format!("it has voted for n{}", view.vote?.id),
+            RefusalReason::FollowsLeader => format!("it follows n{}", view.leader?),
         })
     }
 }

@@ -230,6 +230,10 @@ impl Monitor {
                 self.peer_requests.snapshot_delivered(host, connection, asked);
             }
             SnapshotFrame::Response { chunk, .. } => {
+                if !chunk.bytes.is_empty() {
+                    let arrived = chunk.position.unsigned_abs() + chunk.bytes.len() as u64;
+                    self.quorum.watch.downloads.on_bytes(host.0, arrived);
+                }
                 self.run_judge.show_outbound(
                     cluster,
                     host,
@@ -320,6 +324,7 @@ impl Monitor {
             // On the wire, this refusal has no epoch and no result.
             PeerMessage::Answered(_, response) if response.error == ErrorCode::InconsistentClusterId => None,
             PeerMessage::Answered(asked, response) => {
+                self.watch_answer(cluster, host, &asked.request, response);
                 Some(ObservedEvent::Answered { request: &asked.request, response })
             }
             PeerMessage::Nothing => None,

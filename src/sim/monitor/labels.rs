@@ -15,8 +15,9 @@ use crate::sim::HostId;
 use crate::sim::adapter_protocol::entries::checked_epoch;
 use crate::sim::adapter_protocol::host::Breach;
 use crate::sim::adapter_protocol::labels::Label;
-use crate::sim::monitor::exchanges::{Answer, Ballot, Exchanges, Route};
+use crate::sim::monitor::exchanges::{Answer, Exchanges, Route};
 use crate::sim::monitor::peer_requests::describe_opaque;
+use crate::sim::monitor::quorum::Ballot;
 use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
@@ -36,10 +37,14 @@ impl Monitor {
         if self.recorder.is_on() {
             self.exchanges.follow_label(cluster, (host, to), label);
         }
+        self.watch_label(cluster, (host, to), label);
         if !cluster.cores.evidence.has(Evidence::MESSAGES) {
             return Ok(());
         }
         self.run_judge.show_replication(cluster, (host, to), label);
+        if let (Content::Entries(entries), None) = (label.content(), label.from) {
+            self.quorum.watch.downloads.on_sent(cluster.now, (host.0, to.0), entries.end);
+        }
         if label.kind == "timeout_now" {
             self.run_judge.show(cluster, Some(host), ObservedEvent::OrdersCampaign { successor: to.index() });
         }
@@ -100,7 +105,9 @@ impl Exchanges {
         };
         if answered.is_none() {
             let log = label.last_epoch.map(Epoch).zip(label.end.map(Offset));
-            let ballot = label.epoch.zip(log).map(|(epoch, log)| Ballot { epoch: Epoch(epoch), log });
+            let is_pre_vote = purpose != Purpose::Vote;
+            let ballot = |(epoch, log)| Ballot { candidate: host, is_pre_vote, epoch: Epoch(epoch), log };
+            let ballot = label.epoch.zip(log).map(ballot);
             let route = Route { from: host, to: Some(to), purpose, name };
             return self.on_request(route, cluster.now, &label.message().to_string(), ballot);
         }

@@ -11,6 +11,7 @@
 //! | `nodes`, [`inputs`] | the starts, roles and ends of a node's process, and the input of each step |
 //! | `history` | the operations of the clients |
 //! | `attempts` | the times that the clients saw, from which outages and latencies are measured |
+//! | `quorum` | the roles, votes, commits and downloads, from which outages are explained |
 //! | `frames`, `deliveries` | the frames that leave a host or reach it |
 //! | [`peer_requests`], `snapshot_frames` | the requests and responses between replicas, read from the wire |
 //! | [`client_frames`] | the frames between clients and nodes |
@@ -56,6 +57,7 @@ mod memory;
 mod monitor;
 mod nodes;
 pub(crate) mod peer_requests;
+mod quorum;
 mod replay;
 mod results;
 pub(crate) mod run_digest;

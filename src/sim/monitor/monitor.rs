@@ -21,6 +21,7 @@ use crate::sim::monitor::labels::Claims;
 use crate::sim::monitor::logs::RecordedLog;
 use crate::sim::monitor::nodes::WatchedNode;
 use crate::sim::monitor::peer_requests::PeerRequests;
+use crate::sim::monitor::quorum::WatchedQuorum;
 use crate::sim::monitor::replay::Replay;
 use crate::sim::monitor::run_digest::RunDigest;
 use crate::sim::monitor::run_judge::RunJudge;
@@ -41,6 +42,7 @@ pub(crate) struct Monitor {
     pub(super) missed_demand: Option<Violation>,
     pub(super) history: History,
     pub(super) attempts: Attempts,
+    pub(super) quorum: WatchedQuorum,
     pub(super) upkeep: Upkeep,
     pub(super) peer_requests: PeerRequests,
     /// [`Plan::varies_addresses`], which reads all steps.
@@ -70,6 +72,7 @@ impl Monitor {
             missed_demand: None,
             history: History::default(),
             attempts: Attempts::new(plan),
+            quorum: WatchedQuorum::new(plan),
             upkeep: Upkeep::default(),
             varies_addresses: plan.varies_addresses(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, &plan.settings, HostId(0)))),

@@ -48,6 +48,12 @@ impl Monitor {
         self.record_log(cluster, host);
         let role = cluster.hosts[host].role()?;
         let before = self.nodes[host.index()].last_role.replace(role);
+        if before.is_none() {
+            self.watch_start(cluster, host);
+        }
+        if role == RoleKind::Leader {
+            self.watch_leader(cluster, host);
+        }
         if before == Some(role) {
             return None;
         }
@@ -65,6 +71,8 @@ impl Monitor {
     /// A process has ended, by a power loss or otherwise.
     pub(crate) fn on_down(&mut self, cluster: &ClusterView<'_>, host: HostId, presence: HostState) {
         self.forget_process(host);
+        self.quorum.watch.on_down(cluster.now, host.0);
+        self.on_access_changed();
         self.nodes[host.index()].last_role = None;
         self.digest.mark(cluster.now, u64::from(host.0), EventClass::Down, presence as u64);
         let power = presence == HostState::Dark;

@@ -31,8 +31,9 @@ impl Monitor {
         self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::State(state()));
     }
 
-    /// Records a note of a replica, or one that the simulator derives for another core.
+    /// Records a note of a replica, or one that the simulator derives for another core. The watch of the quorum gets it in any run.
     pub(crate) fn record_note(&mut self, cluster: &ClusterView<'_>, host: HostId, note: Note) {
+        self.watch_note(cluster.now, host, &note);
         self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Note(note));
     }
 

@@ -53,7 +53,8 @@ impl World<'_> {
         let decisions = self.cluster.decider().decisions();
         // A sweep would save the files of many such runs.
         let keeps_files = !self.cluster.has_too_much_data();
-        let availability = self.cluster.monitor().availability(self.cluster.now());
+        let now = self.cluster.now();
+        let availability = self.cluster.monitor_mut().explained_availability(now);
         let (hosts, cores, mut recorder) = self.cluster.into_parts();
         // Only the files of a recorded run are saved.
         let zeros_max = if recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };

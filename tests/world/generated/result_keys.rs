@@ -21,6 +21,8 @@ const SECTIONS: &[(&str, &[&str])] = &[
         "Availability",
         &[
             "report/availability/measured",
+            "history/availability/parts",
+            "history/availability/catch_ups",
             "report/availability/table",
             "report/availability/distribution",
             "report/availability/conditions",
@@ -50,14 +52,20 @@ const CHOICES: &[(&str, &str)] = &[
     ("Component", "campaign/known/assessment"),
     ("Contrast", "report/comparison/contrast"),
     ("CureEffect", "campaign/known/cures"),
+    ("DownloadEnding", "history/availability/catch_ups"),
     ("Evidence", "campaign/known/assessment"),
     ("Figure", "report/availability/figure"),
     ("Group", "campaign/known/assessment"),
     ("KnownFlag", "report/schema/flags"),
+    ("LeaderLoss", "history/availability/parts"),
     ("Limit", "report/schema/searches"),
     ("MissCause", "outcome/missed"),
     ("Obstacle", "report/comparison/obstacle"),
     ("Outcome", "junit/run"),
+    ("PartKind", "history/availability/parts"),
+    ("RefusalReason", "history/availability/parts"),
+    ("Return", "history/availability/catch_ups"),
+    ("RoundFailure", "history/availability/parts"),
     ("Scope", "report/schema/baseline"),
     ("Status", "report/schema/baseline"),
     ("Stop", "report/schema/shards"),
@@ -125,7 +133,8 @@ fn choice(name: &str, source: &str) -> String {
         };
         let snake_case = word_boundary.replace_all(&found[1], "${1}_$2").to_lowercase();
         let word = renamed(&above).unwrap_or(&snake_case);
-        let value = if found[2].is_empty() { format!("`{word}`") } else { format!("an object with the key `{word}`") };
+        let is_word = found[2].is_empty() || head.contains("#[serde(tag = ");
+        let value = if is_word { format!("`{word}`") } else { format!("an object with the key `{word}`") };
         values += &match comment(&above).as_str() {
             "" => format!("- {value}\n"),
             meaning => format!("- {value}: {meaning}\n"),
@@ -171,7 +180,9 @@ fn json_type(rust_type: &str) -> String {
         Some((name, _)) => name.to_owned(),
         None => match rust_type {
             "String" | "str" | "char" | "Date" | "PathBuf" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
-            "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" | "Nanoseconds" => "number".to_owned(),
+            "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" | "Nanoseconds" | "Instant" => {
+                "number".to_owned()
+            }
             "Facts" => "object".to_owned(),
             "Value" => "any JSON".to_owned(),
             "bool" => "true or false".to_owned(),

@@ -66,6 +66,7 @@ impl Cluster<'_> {
 
     /// Heals these directions of links.
     pub(crate) fn heal(&mut self, links: &[Link]) {
+        self.monitor.on_access_changed();
         for &(from, to) in links {
             self.network.heal(context!(self), from, to);
         }
@@ -98,6 +99,7 @@ impl Cluster<'_> {
             !cut.links.is_empty()
         });
         self.network.heal_all(context!(self), is_healed);
+        self.monitor.on_access_changed();
     }
 
     /// Replaces the cuts between all nodes, and between nodes and the clients in the groups.

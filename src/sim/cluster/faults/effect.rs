@@ -146,6 +146,7 @@ pub(crate) struct Stop {
 impl Cluster<'_> {
     /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
+        self.monitor.on_access_changed();
         if effect.disturbs(&self.plan) {
             self.monitor.attempts_mut().course_mut().on_fault(self.now);
         }

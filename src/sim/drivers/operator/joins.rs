@@ -85,6 +85,9 @@ impl Operator {
         error: Option<u32>,
     ) {
         self.record_outcome(cluster, from, error, || format!("to {change}"));
+        if error.is_none() {
+            cluster.monitor_mut().on_member_changed(change);
+        }
         let joins = &mut self.joins;
         joins.has_succeeded |= error.is_none() && joins.first_call.is_some_and(|first| first <= call);
         // A core with several tasks may have made this removal after a later addition.
