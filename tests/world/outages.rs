@@ -93,7 +93,7 @@ fn an_outage_without_an_election_names_its_own_cause() {
     let causes = [
         (json!({ "pause": "leader", "lasting": "1s" }), "unnoticed"),
         (json!({ "pause": "all", "lasting": "1s" }), "no_majority"),
-        (json!({ "slow_sync": "leader", "by": "900ms", "lasting": "500ms" }), "slow_disk"),
+        (json!({ "slow_sync": "all", "by": "900ms", "lasting": "500ms" }), "slow_disk"),
         (json!({ "slow_sync": "followers", "by": "900ms", "lasting": "500ms" }), "uncommitted"),
         (json!({ "cut": [["clients", "all"]], "lasting": "3s" }), "clients_cut_off"),
     ];
@@ -164,7 +164,7 @@ fn a_node_that_returns_has_its_download_within_its_catch_up() {
         let desk = desk(&format!("late/{fault}"), &late_follower(fault, "40ms"));
         let run = desk.json(&["run", "case.json"], 0);
         let measured = &run["availability"];
-        let ([catch_up], [.., download]) = (list(&measured["catch_ups"]), list(&measured["downloads"])) else {
+        let ([catch_up], [download, ..]) = (list(&measured["catch_ups"]), list(&measured["downloads"])) else {
             panic!("{measured}")
         };
         assert_eq!((&catch_up["after"], &catch_up["complete"]), (&json!(after), &json!(true)), "{measured}");

@@ -45,6 +45,13 @@ fn a_call_from_another_region_takes_a_round_trip() {
 }
 
 #[test]
+fn the_outage_of_servers_that_show_no_roles_gets_no_explanation() {
+    let answer = run_steps(&desk("unexplained"), "", r#"{ "at": "1s", "do": { "pause": "all", "lasting": "700ms" } }"#);
+    let outages = Vec::from_iter(answer.stdout.lines().filter(|line| line.contains("s  outage of ")));
+    assert!(!outages.is_empty() && outages.iter().all(|line| !line.contains('⇒')), "{}", answer.printed);
+}
+
+#[test]
 fn only_a_server_with_the_feature_gets_deletes() {
     let desk = desk("deletes");
     let has_deletes = ["", "deletes"].map(|feature| {

@@ -117,6 +117,8 @@ impl fmt::Display for Download {
         let why = self.why.as_ref().map(|why| format!(": {why}")).unwrap_or_default();
         let (size, so_far) = (bytes(" of "), bytes(" and "));
         match self.ending {
+            // The core has not shown the beginning.
+            DownloadEnding::Installed if length.is_zero() => write!(f, "n{node} installs a snapshot{size}{source}"),
             DownloadEnding::Installed => write!(f, "n{node} downloads a snapshot{size}{source} in {length:?}"),
             DownloadEnding::Abandoned => write!(f, "n{node} abandons a download{source} after {length:?}{so_far}{why}"),
             DownloadEnding::Interrupted => {

@@ -25,7 +25,7 @@ const Plots = (() => {
   const OUTCOMES = [{ name: 'ok', colour: 'fetch', dash: [] }, { name: 'failed', colour: 'bad', dash: [5, 2] }, { name: 'unknown', colour: 'unsure', dash: [2, 2] }]
   // By the number of a part's phase.
   const PHASES = ['down', 'bad', 'candidate', 'leader', 'hw', 'fetch', 'resigned']
-  const BUTTONS_MAX = 12
+  const [BUTTONS_MAX, ROWS_MAX] = [12, 4] // more rows would push the diagram out of sight
   const REACH = 5 // so many pixels beside a mark still count as the mark
   const ROUNDING = 256 // the nanoseconds that a number loses of a wall clock's time
   const FONT = Labels.font(11)
@@ -233,9 +233,9 @@ const Plots = (() => {
     return near.find(({ from, to }) => from <= at && at <= to) ?? near[0] ?? { from: at, to: fromX(x + REACH) }
   }
 
-  /** The longest spans, in the order of time. @template {Span} T @param {T[]} spans */
-  function longestOf(spans) {
-    const longest = [...spans].sort((one, other) => other.to - other.from - (one.to - one.from)).slice(0, BUTTONS_MAX)
+  /** The longest spans, in the order of time. @template {Span} T @param {T[]} spans @param {number} count */
+  function longestOf(spans, count) {
+    const longest = [...spans].sort((one, other) => other.to - other.from - (one.to - one.from)).slice(0, count)
     return longest.sort((one, other) => one.from - other.from)
   }
 
@@ -268,7 +268,7 @@ const Plots = (() => {
   }
 
   function listOutages() {
-    const longest = longestOf(outages)
+    const longest = longestOf(outages, BUTTONS_MAX)
     byId('outages').hidden = outages.length === 0
     byId('outages').append(outages.length > longest.length ? `The ${longest.length} longest outages:` : 'Outages:')
     const phases = [...new Map(parts.map(part => [part.phase, part])).values()].sort((one, other) => one.phase - other.phase)
@@ -277,11 +277,17 @@ const Plots = (() => {
       key.append(pieceOf(part), ` ${part.name}`)
       byId('outages').append(key)
     }
-    byId('outages').append(...longest.map(outage => (outage.parts.length > 0 ? explained(outage) : buttonFor(outage, describe(outage)))))
+    const withRows = longestOf(outages.filter(outage => outage.parts.length > 0), ROWS_MAX)
+    byId('outages').append(...withRows.map(explained))
+    for (const outage of longest.filter(outage => !withRows.includes(outage))) {
+      const button = buttonFor(outage, describe(outage))
+      button.title = outage.line
+      byId('outages').append(button)
+    }
   }
 
   function listRecoveries() {
-    const longest = longestOf(recoveries)
+    const longest = longestOf(recoveries, ROWS_MAX)
     byId('recoveries').hidden = recoveries.length === 0
     byId('recoveries').append(`${recoveries.length > longest.length ? `The ${longest.length} longest catch-ups` : 'Catch-ups'} and downloads (the thin bars):`)
     byId('recoveries').append(...longest.map(recovery => buttonFor(recovery, `${moment(recovery.from)}: ${recovery.words}`)))

@@ -42,7 +42,9 @@ impl Monitor {
             return Ok(());
         }
         self.run_judge.show_replication(cluster, (host, to), label);
-        if let (Content::Entries(entries), None) = (label.content(), label.from) {
+        if let (Content::Entries(entries), None) = (label.content(), label.from)
+            && entries.end > Offset::ZERO
+        {
             self.quorum.watch.downloads.on_sent(cluster.now, (host.0, to.0), entries.end);
         }
         if label.kind == "timeout_now" {

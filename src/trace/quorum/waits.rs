@@ -47,7 +47,7 @@ impl Waits {
         }
     }
 
-    /// The node no longer leads, or the run is over.
+    /// The node commits, or no longer leads, or the run is over.
     pub fn end_all(&mut self, now: Instant) {
         self.sync = None;
         self.for_disk.end(now);

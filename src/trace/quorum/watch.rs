@@ -88,7 +88,7 @@ impl QuorumWatch {
         state.high_watermark = state.high_watermark.max(end);
         let is_news = self.commit.map_or(Offset::ZERO, |commit| commit.end) < end;
         if let Some(Belief { role: RoleKind::Leader, epoch, .. }) = state.belief {
-            self.waits[node as usize].for_commit.end(now);
+            self.waits[node as usize].end_all(now);
             if is_news {
                 self.commit = Some(Commit { end, leader: node, epoch });
             }
