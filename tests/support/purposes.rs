@@ -99,11 +99,14 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("upgrade_without_host", Reaches("fault:advertise voters:upgraded voters:list_removed")),
     ("wrong_advertised_address", Catches("address_recorded_untried")),
     // availability
-    ("distant_voter", Reaches("fault:jitter fault:stall")),
+    ("distant_leader", Reaches("fault:shutdown leader_change")),
+    ("distant_voter", Reaches("fault:stall")),
     ("leader_disk_slow", Reaches("fault:slow_sync")),
     ("leader_isolated", Reaches("fault:isolate leader_change")),
     ("leader_killed", Reaches("fault:kill leader_change")),
     ("leader_shut_down", Reaches("fault:shutdown leader_change")),
+    ("new_voter_on_thin_link", Reaches("snapshot:downloading voters:added")),
+    ("region_lost", Reaches("fault:kill leader_change")),
     ("rolling_restart", Reaches("fault:shutdown leader_change")),
     // clients, clocks
     ("idempotent_producers", Reaches("leader_change fault:kill property:producers_in_order")),

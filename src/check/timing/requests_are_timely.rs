@@ -206,8 +206,10 @@ impl Requests {
     fn on_refusal(&mut self, time: &NodeTime) {
         let behind = self.rival.filter(|rival| rival.log == Ordering::Less);
         let owed = behind.and_then(|rival| self.owed_to(Some(rival.id.0 as usize)));
-        if let Some(owed) = owed.filter(|owed| owed.has_refused_vote) {
-            *owed = Owed { voter: owed.voter, pause_from: time.now.monotonic, ..Owed::default() };
+        let now = time.now.monotonic;
+        let is_asked_again = |owed: &Owed| owed.pause_from > now;
+        if let Some(owed) = owed.filter(|owed| owed.has_refused_vote && !is_asked_again(owed)) {
+            *owed = Owed { voter: owed.voter, pause_from: now, ..Owed::default() };
         }
     }
 
@@ -235,7 +237,7 @@ impl Requests {
             && let Some(owed) = self.owed_on(connection)
         {
             owed.needless_until = NEVER;
-            owed.has_refused_vote |= response.body == ResponseBody::Vote { granted: false };
+            owed.has_refused_vote = response.body == ResponseBody::Vote { granted: false };
         }
     }
 
