@@ -61,7 +61,8 @@ impl fmt::Display for PartKind {
             PartKind::NoMajority => f.write_str(Phase::NoMajority.name()),
             PartKind::Unnoticed { lost, noticed_by } => match (lost, noticed_by) {
                 (Some(lost), Some(node)) if lost.node != *node => write!(f, "until n{node} notices that {lost}"),
-                (_, Some(node)) => write!(f, "until n{node} campaigns"),
+                (Some(lost), Some(_)) => write!(f, "in which {lost}, until it campaigns again"),
+                (None, Some(node)) => write!(f, "until n{node} campaigns"),
                 (Some(lost), None) => write!(f, "in which {lost}, and no node campaigns"),
                 (None, None) => f.write_str("in which no node leads or campaigns"),
             },
@@ -128,6 +129,7 @@ impl RoundFailure {
         match self {
             RoundFailure::SplitVote => Some("split vote"),
             RoundFailure::Refused => Some("refused"),
+            RoundFailure::Overtaken => Some("overtaken by another node"),
             RoundFailure::TooFewAnswers => Some("too few answers in time"),
             RoundFailure::Interrupted => Some("interrupted"),
             RoundFailure::Unknown => None,

@@ -76,6 +76,8 @@ pub enum RoundFailure {
     SplitVote,
     /// At least one voter refused.
     Refused,
+    /// No voter refused, and a round that began meanwhile has won.
+    Overtaken,
     /// No voter refused, and too few granted votes arrived in time.
     TooFewAnswers,
     /// The candidate went down, or the run ended.

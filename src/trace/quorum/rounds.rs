@@ -32,6 +32,8 @@ struct Round {
     ending: RoundEnding,
     /// Whether the candidate was connected to a majority at some time of the round.
     could_win: bool,
+    /// The number of rounds that began while this one was open.
+    later_rivals: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,6 +106,7 @@ impl Rounds {
             _ if self.is_split(id) => RoundFailure::SplitVote,
             _ if !round.refusals.is_empty() => RoundFailure::Refused,
             RoundEnding::Interrupted => RoundFailure::Interrupted,
+            RoundEnding::Lost if self.is_overtaken(id) => RoundFailure::Overtaken,
             RoundEnding::Lost => unrefused,
         };
         let (candidate, pre_vote) = (round.candidate, round.epoch.is_none());
@@ -118,18 +121,33 @@ impl Rounds {
         round.epoch.is_some() && has_rival && rivals.all(|rival| rival.ending != RoundEnding::Won)
     }
 
+    fn is_overtaken(&self, id: RoundId) -> bool {
+        let rivals = self.all[id.0 + 1..].iter().take(self.all[id.0].later_rivals.min(RIVALS_WITHIN));
+        rivals.map(|rival| rival.ending).any(|ending| ending == RoundEnding::Won)
+    }
+
     fn begin(&mut self, now: Instant, candidate: u32) {
         self.end(candidate, RoundEnding::Lost);
         self.open.push(RoundId(self.all.len()));
         // A round that is still open at the end of the run keeps this ending.
         let ending = RoundEnding::Interrupted;
-        self.all.push(Round { candidate, began: now, epoch: None, refusals: Vec::new(), ending, could_win: false });
+        let refusals = Vec::new();
+        self.all.push(Round {
+            candidate,
+            began: now,
+            epoch: None,
+            refusals,
+            ending,
+            could_win: false,
+            later_rivals: 0,
+        });
     }
 
     fn end(&mut self, node: u32, ending: RoundEnding) -> Option<RoundId> {
         let place = self.open.iter().position(|&id| self.candidate(id) == node)?;
         let id = self.open.remove(place);
         self.all[id.0].ending = ending;
+        self.all[id.0].later_rivals = self.all.len() - id.0 - 1;
         Some(id)
     }
 

@@ -61,6 +61,19 @@ impl Script {
 }
 
 #[test]
+fn a_round_that_a_later_one_beats_lacks_no_answers() {
+    let mut script = Script::new();
+    script.0.on_down(at(1000), 0);
+    script.role(3000, 2, Prospective, 1);
+    script.role(3060, 1, Prospective, 1);
+    script.role(3200, 1, Candidate, 2);
+    script.role(3240, 2, RoleKind::Unattached, 2);
+    script.role(3280, 1, Leader, 2);
+    let line = script.line(1000, 3280);
+    assert!(line.contains("60ms in a failed pre-vote for n2 (overtaken by another node); 220ms to elect n1"), "{line}");
+}
+
+#[test]
 fn followers_that_refuse_each_other_wait_for_the_dead_leader_again() {
     let mut script = Script::new();
     script.0.on_down(at(1000), 0);
