@@ -100,7 +100,7 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("wrong_advertised_address", Catches("address_recorded_untried")),
     // availability
     ("distant_leader", Reaches("fault:shutdown leader_change")),
-    ("distant_voter", Reaches("fault:stall")),
+    ("distant_voter", Reaches("fault:jitter fault:stall")),
     ("leader_disk_slow", Reaches("fault:slow_sync")),
     ("leader_isolated", Reaches("fault:isolate leader_change")),
     ("leader_killed", Reaches("fault:kill leader_change")),
