@@ -175,6 +175,7 @@ impl Recovery {
         let file = FileName::Snapshot(SnapshotId::BOOTSTRAP);
         let has_records = self.survey.end > Offset::ZERO
             || self.texts.synced.may_include(Offset::ZERO)
+            || self.texts.checkpoint.as_ref().is_some_and(|epochs| epochs.last().is_some())
             || self.newest_snapshot().is_some();
         let Some((_, reason)) = self.texts.unusable.iter().find(|(damaged, _)| *damaged == file && !has_records) else {
             return Ok(());

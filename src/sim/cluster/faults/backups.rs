@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use crate::check::event::{DamageEvent, ObservedEvent};
 use crate::check::{BatchMark, Damage};
-use crate::log::{Advice, FileName};
+use crate::log::{Advice, FileName, SnapshotId};
 use crate::node::repair::proof::Reply;
 use crate::node::repair::wait::Wait;
 use crate::node::start::Refusal;
@@ -77,7 +77,10 @@ impl Cluster<'_> {
     /// Whether a node of a dynamic quorum has lost its vote, and with it each sign of another voter.
     fn has_lost_voters(&self, host: HostId, refusal: &Refusal) -> bool {
         let deems_itself_alone = refusal.advice().contains(&Advice::AllowVote) && !self.has_no_other_voter(host);
-        self.membership.may_change() && self.hosts[host].hidden_damage.may_cost_vote && deems_itself_alone
+        // Nothing in its directory shows that the quorum has had a leader, and the file with the first voters is damaged.
+        let knows_no_voter = refusal.advice().contains(&Advice::Delete(FileName::Snapshot(SnapshotId::BOOTSTRAP)));
+        let has_lost_vote = self.membership.may_change() && self.hosts[host].hidden_damage.may_cost_vote;
+        has_lost_vote && (deems_itself_alone || knows_no_voter)
     }
 
     /// The only voter of a dynamic quorum waits for a leader if it has neither a segment nor its quorum-state. Returns whether the
