@@ -230,7 +230,16 @@ impl Host {
             _ => None,
         });
         let unread = unread.min();
-        let first_wrong = cuts.chain(unread).min();
+        // A start that replaces the whole log by a snapshot reports no cut.
+        let is_replaced = recovered.start == recovered.end;
+        let replaced = self.marked_harms().iter().filter(|_| is_replaced).filter_map(|harm| match harm {
+            Harm { file: file @ FileName::Segment(segment), kind: HarmKind::Overwritten { at, bytes } } => {
+                let is_unrepaired = self.disk.content(*file).get(*at..).is_some_and(|rest| rest.starts_with(bytes));
+                is_unrepaired.then_some((*segment, *at))
+            }
+            _ => None,
+        });
+        let first_wrong = cuts.chain(unread).chain(replaced).min();
         // The unreadable sectors become readable when this start goes on. A later start must still find the same end of the log.
         if let Some((segment, at)) = unread.filter(|unread| Some(*unread) == first_wrong) {
             let kind = HarmKind::Overwritten { at, bytes: vec![0; HEADER_BYTES] };
