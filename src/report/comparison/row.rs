@@ -62,6 +62,14 @@ impl Row<'_> {
         self.cells.iter().any(|cell| cell.distribution.is_none() || differs(cell))
     }
 
+    /// Whether the runs are too few for a verdict, although the medians are far apart.
+    pub fn may_be_notable(&self) -> bool {
+        let medians = self.cells.iter().filter_map(|cell| Some(cell.distribution?.percentile(50)));
+        let (least, most) = (medians.clone().min().unwrap_or(0), medians.max().unwrap_or(0));
+        let mut verdicts = self.cells.iter().flat_map(|cell| &cell.against_earlier).flatten();
+        most > least.saturating_add(least / 4) && verdicts.any(|verdict| !verdict.has_enough_runs)
+    }
+
     /// The texts of a side's cell under [`COLUMNS`].
     pub fn numbers(&self, side: usize) -> [String; 5] {
         let Some(distribution) = self.cells[side].distribution else { return COLUMNS.map(|_| "-".to_owned()) };

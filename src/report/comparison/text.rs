@@ -9,7 +9,8 @@ use crate::text::plain;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Rows {
     All,
-    /// Of many scenarios, and of all pairs, only the rows with a difference. All pairs also have each scenario's first row.
+    /// Of many scenarios, and of all pairs, only the rows with a difference. All pairs also have each scenario's first
+    /// row, and its rows whose medians are far apart.
     Notable,
 }
 
@@ -22,7 +23,10 @@ pub(crate) fn render(compared: &Compared<'_>, rows: Rows) -> String {
     }
     let shows_all = rows == Rows::All || compared.is_short();
     let is_shown = |(number, row): &(usize, &Row<'_>)| match compared.against {
-        Against::AllEarlier => rows == Rows::All || row.is_notable() || (*number == 0 && compared.is_short()),
+        Against::AllEarlier => {
+            let is_of_interest = compared.is_short() && (*number == 0 || row.may_be_notable());
+            rows == Rows::All || row.is_notable() || is_of_interest
+        }
         Against::First => shows_all || row.is_notable(),
     };
     let shown = compared.scenarios().flat_map(|rows| rows.iter().enumerate()).filter(is_shown);
