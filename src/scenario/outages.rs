@@ -37,7 +37,7 @@ impl Plan {
             + self.settings.sync.1 * SYNCS
             + transfers.unwrap_or_default().min(self.settings.fetch_timeout);
         let tenths = needed.as_millis().div_ceil(100) as u64;
-        Duration::from_millis(tenths * 100).max(THRESHOLD)
+        Duration::from_millis(tenths * 100).clamp(THRESHOLD, HEALTHY_MAX)
     }
 
     /// The time within which a healthy cluster has its first leader, also after a few split votes.
@@ -67,6 +67,9 @@ impl Plan {
 }
 
 const THRESHOLD_NANOS_MIN: u64 = 1_000_000;
+
+/// Kafka's default fetch timeout. One very slow link must not raise the threshold until it hides a failover.
+const HEALTHY_MAX: Duration = Duration::from_secs(2);
 
 /// An operation on a key takes several requests, and may have to open a connection.
 const CLIENT_ROUND_TRIPS: u32 = 4;

@@ -198,8 +198,10 @@ impl Network {
             Acceptor::Refused => return self.put_local(world, number, 1, Packet::Closed),
             Acceptor::Silent => {}
         }
+        let is_deployed_client = self.routes.is_some() && opener.index() >= self.nodes;
+        let usual = if is_deployed_client { CLIENT_CONNECT_TIMEOUT } else { CONNECT_TIMEOUT };
         // Over a slow link, even a prompt answer takes longer than the usual limit.
-        let patience = CONNECT_TIMEOUT.max((self.longest_latency() + self.longest_jitter(opener, peer)) * 4);
+        let patience = usual.max((self.longest_latency() + self.longest_jitter(opener, peer)) * 4);
         self.schedule(world, world.now + patience, number, ClusterEvent::ConnectTimeout { connection: number });
     }
 
@@ -556,6 +558,10 @@ fn nanos(duration: Duration) -> u64 {
 
 /// The longest wait for a connection to be accepted, unless the latency of the links is high.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// The same for a client in a scenario with regions or a bandwidth. As on real sockets, its own request timeout usually comes first.
+/// (Kafka: `socket.connection.setup.timeout.ms`.)
+const CLIENT_CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The time after which the local kernel reports a broken connection.
 const LOCAL_DELAY: Duration = Duration::from_micros(5);

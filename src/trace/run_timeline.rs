@@ -4,6 +4,7 @@
 //! A timeline should fit on a screen. So a long one only counts its random faults, then its shorter downloads, catch-ups and
 //! outages, the repetitions of its steps, and its later elections.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
@@ -142,9 +143,11 @@ fn after_first(kept: usize, is_meant: impl Fn(&Entry) -> bool) -> impl FnMut(&En
 
 /// A test that holds for the entries of one kind, except for the longest ones. `length_of` gives `None` for other kinds.
 fn below_longest(entries: &[Entry], length_of: fn(&Entry) -> Option<Duration>) -> impl FnMut(&Entry) -> bool {
-    let lengths = BTreeSet::from_iter(entries.iter().filter_map(length_of));
-    let shortest_kept = lengths.into_iter().rev().take(LONGEST_KEPT).min();
-    move |entry| length_of(entry).is_some() && length_of(entry) < shortest_kept
+    // Of equally long entries, the earlier ones stay.
+    let rank_of = move |entry: &Entry| Some((Reverse(length_of(entry)?), entry.at));
+    let ranks = BTreeSet::from_iter(entries.iter().filter_map(rank_of));
+    let last_kept = ranks.into_iter().take(LONGEST_KEPT).max();
+    move |entry| rank_of(entry) > last_kept
 }
 
 impl Entry {

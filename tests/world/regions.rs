@@ -42,6 +42,19 @@ fn assert_median_ms(run: &Value, expected: Range<u64>) {
     assert!(expected.contains(&median_ms), "{median_ms} ms, not {expected:?}: {run}");
 }
 
+/// A connection to a lost region gets no answer. On real sockets, only the client's own timeout ends that attempt.
+#[test]
+fn a_client_waits_for_a_lost_region_as_long_as_for_a_response() {
+    let trace = Desk::new("regions/connect").call(&["run", "region_lost", "--trace"]).stdout;
+    let seconds = |line: &str| line.split_once('s').and_then(|(time, _)| time.parse::<f64>().ok());
+    let searches = trace
+        .lines()
+        .filter(|line| line.split_whitespace().skip(1).take(2).eq(["c0", "→"]) && line.contains("Metadata"));
+    let searches = Vec::from_iter(searches.filter_map(seconds).filter(|time| *time > 7.0));
+    // The first search still names the lost leader.
+    assert!(searches.len() >= 2 && searches[1] - searches[0] >= 2.0, "{searches:?}");
+}
+
 /// The time in milliseconds and the text of the first line of the timeline with these words.
 fn line_with<'a>(run: &'a Value, words: &str) -> Option<(u64, &'a str)> {
     let lines = run["timeline"].as_array().expect("a timeline").iter();
@@ -152,6 +165,7 @@ fn a_correct_core_passes_and_is_examined_at_any_distance_and_bandwidth() {
     ] {
         let run = run(&desk, &scenario, &["--set", change]);
         assert_eq!(line_with(&run, "no progress").is_some(), stalls, "{change}: {}", run["timeline"]);
+        assert_eq!(run["availability"]["stalled_nanoseconds"].is_u64(), stalls, "{change}: {}", run["availability"]);
         assert!(line_with(&run, "examiner").is_some(), "{change}: {}", run["timeline"]);
     }
 }
@@ -218,4 +232,37 @@ fn a_wrong_region_is_refused_with_its_place() {
         let answer = desk.call(&["run", "case.json", "--set", change]);
         assert!(answer.code == 2 && answer.stderr.contains(expected), "{change}: {}", answer.stderr);
     }
+}
+
+/// A chunk of 1 MiB needs longer than the fetch timeout, so the voter gives up each download.
+#[test]
+fn a_catch_up_that_needs_fast_links_is_unfinished() {
+    let scenario = json!({
+        "about": "A thin link.", "version": 1, "voters": 3, "duration": "12s", "faults": { "examined": false },
+        "regions": {
+            "main": { "nodes": "rest", "clients": "rest", "to": { "remote": { "latency": "5ms", "bandwidth": "300kB/s" } } },
+            "remote": { "nodes": [2] }
+        },
+        "settings": {
+            "state_bytes": 1_500_000, "cleanup": "delete", "retention_bytes": 0, "snapshot_interval": "4s", "segment_bytes": 1024
+        },
+        "workload": [{ "clients": 1, "kind": "producer", "rate": "10/s", "reads": "none" }],
+        "steps": [{ "do": { "kill": 2 } }, { "when": { "log_start_ahead_of": 2, "on": "leader" }, "do": { "restart": 2 } }]
+    });
+    let desk = Desk::new("regions/unfinished");
+    let measured = &run(&desk, &scenario, &[])["availability"];
+    let downloads = measured["downloads"].as_array().expect("downloads");
+    assert!(downloads.iter().all(|download| download["ending"] != "installed"), "{measured}");
+    assert_eq!(downloads[0]["why"], "no chunk has arrived within the fetch timeout", "{measured}");
+    assert_eq!(measured["catch_ups"][0]["complete"], false, "{measured}");
+    let swept = desk.call(&["sweep", "case.json", "--seeds", "2"]).stdout;
+    assert!(swept.contains("2 of 2 runs STALLED"), "{swept}");
+}
+
+#[test]
+fn one_very_slow_link_hides_no_failover() {
+    let mut scenario = three_regions();
+    scenario["regions"]["west"]["to"]["eu-1"] = json!("1s");
+    let threshold = &run(&Desk::new("regions/threshold"), &scenario, &[])["availability"]["threshold_nanoseconds"];
+    assert_eq!(threshold, 2_000_000_000u64);
 }

@@ -24,7 +24,7 @@ pub struct CatchUp {
     pub after: Return,
     /// The distance from the end of its log to the end of the committed records, at the beginning; null if the core does not show it.
     pub offsets_behind: Option<u64>,
-    /// False if the node went down or the run ended first.
+    /// False if the node went down, or the run stalled or ended first.
     pub complete: bool,
 }
 
@@ -70,7 +70,7 @@ pub struct Download {
 pub enum DownloadEnding {
     Installed,
     Abandoned,
-    /// The node went down, or the run ended.
+    /// The node went down, or the run stalled or ended.
     Interrupted,
 }
 

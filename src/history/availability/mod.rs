@@ -123,6 +123,8 @@ pub struct Availability {
     pub longest_idle: Option<(Instant, Duration)>,
     /// The end of the faults, if it has ended an outage early.
     pub cut_short_at: Option<Instant>,
+    /// The time at which links and disks became fast, because the cluster made no progress at the speed of its scenario.
+    pub stalled_at: Option<Instant>,
     pub succeeded: u64,
     pub failed: u64,
     pub open: u64,

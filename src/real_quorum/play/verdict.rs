@@ -68,6 +68,7 @@ impl Player<'_> {
             // Correct nodes need not work over links that are too slow for their timeouts.
             Err(_) if self.links.speed_up() => {
                 journal.timeline.add(now, EntryKind::LastPhase(STALLED.to_owned()));
+                journal.watch.on_stalled(now);
                 self.healed_at = Some(now);
                 return None;
             }

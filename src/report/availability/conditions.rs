@@ -31,6 +31,9 @@ pub struct Conditions {
     pub short_loads: u64,
     /// The number of these in which the end of the faults cut an outage short, or no write was due for long after a fault.
     pub blind_spots: u64,
+    /// The number of these that made no progress until their links and disks became fast.
+    #[serde(default)]
+    pub stalled: u64,
     /// The number of runs without figures that ended at a violation.
     pub violated: u64,
     /// The number of runs without figures that had a step in vain.
@@ -92,6 +95,7 @@ impl Conditions {
                 self.measured += 1;
                 self.short_loads += u64::from(run.short_load.is_some());
                 self.blind_spots += u64::from(run.blind_spot().is_some());
+                self.stalled += u64::from(run.stalled_at.is_some());
             }
             RunFigures::Violated => self.violated += 1,
             RunFigures::StepInVain => self.in_vain += 1,
@@ -107,6 +111,7 @@ impl Conditions {
         self.measured = self.measured.saturating_add(other.measured);
         self.short_loads = self.short_loads.saturating_add(other.short_loads);
         self.blind_spots = self.blind_spots.saturating_add(other.blind_spots);
+        self.stalled = self.stalled.saturating_add(other.stalled);
         self.violated = self.violated.saturating_add(other.violated);
         self.in_vain = self.in_vain.saturating_add(other.in_vain);
         self.undecided = self.undecided.saturating_add(other.undecided);
@@ -125,6 +130,7 @@ impl Conditions {
             (self.undecided, "ended undecided, and gave no figures"),
             (self.short_loads, "sent fewer writes than the rate asks for"),
             (self.blind_spots, "may have missed part of an outage: the faults ended in it, or no write was due"),
+            (self.stalled, "STALLED: an outage or a catch-up ended only when links and disks became fast"),
         ];
         let remark = |(count, what): (u64, &str)| format!("{count} of {} {what}", counted(self.runs(), "run"));
         sorts.into_iter().filter(|(count, _)| *count > 0).map(remark).collect()

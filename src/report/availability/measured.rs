@@ -45,6 +45,9 @@ pub(crate) struct Measured {
     /// Only if the true outages may be longer: the reason, in words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blind_spot: Option<String>,
+    /// Only if the cluster made no progress at the scenario's distances and bandwidths: the time at which these ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stalled_nanoseconds: Option<u64>,
     /// The number of operations that succeeded.
     pub succeeded: u64,
     /// The number of operations that failed.
@@ -156,6 +159,7 @@ impl Measured {
             worst_client: run.worst_client.map(|(client, share)| served(Some(client), share)),
             short_load: run.short_load.map(|share| ShortLoad { sent: share.part, asked: share.due }),
             blind_spot: run.blind_spot().map(|spot| spot.to_string()),
+            stalled_nanoseconds: run.stalled_at.map(|at| at.0),
             succeeded: run.succeeded,
             failed: run.failed,
             open: run.open,
@@ -166,14 +170,17 @@ impl Measured {
         }
     }
 
-    /// The figures in one line; then the writes that were served in time, a short load, and a blind spot.
+    /// The figures in one line; then the writes that were served in time, a short load, a blind spot, and a stall.
     pub fn lines(&self) -> Vec<String> {
         let short_load = self.short_load.map(|ShortLoad { sent, asked }| {
             format!("load: the clients fell short of their rate, and sent only {sent} of {asked} writes")
         });
         let blind_spot =
             self.blind_spot.as_ref().map(|why| plain::line(format_args!("the true outages may be longer: {why}")));
-        [Some(self.figures_line()), self.served_line(), short_load, blind_spot].into_iter().flatten().collect()
+        let stall = self.stalled_nanoseconds.map(|at| {
+            format!("stalled: the cluster recovered only when its links and disks became fast, after {}", time(at))
+        });
+        [Some(self.figures_line()), self.served_line(), short_load, blind_spot, stall].into_iter().flatten().collect()
     }
 
     /// `availability: longest outage 2.06s, total 2.06s; latency: median 4.1ms, p99 2.01s; 0 failed, 2 open; 1 election`.
@@ -192,7 +199,11 @@ impl Measured {
             self.latency_nanoseconds.map(|it| format!("latency: median {}, p99 {}", time(it.median), time(it.p99)));
         let unsuccessful = format!("{} failed, {} open", self.failed, self.open);
         let elections = self.elections.map(|elections| counted(elections, "election"));
-        let catch_up = self.longest_catch_up_nanoseconds.map(|longest| format!("longest catch-up {}", time(longest)));
+        let catch_up = self.longest_catch_up_nanoseconds.map(|longest| {
+            let is_unfinished = |it: &CatchUp| !it.complete && it.length() == Duration::from_nanos(longest);
+            let unfinished = if self.catch_ups.iter().any(is_unfinished) { ", unfinished" } else { "" };
+            format!("longest catch-up {}{unfinished}", time(longest))
+        });
         let parts =
             Vec::from_iter([Some(outages), latency, Some(unsuccessful), elections, catch_up].into_iter().flatten());
         plain::line(format_args!("availability: {}", parts.join("; ")))

@@ -71,6 +71,11 @@ impl Monitor {
         }
     }
 
+    /// The cluster has made no progress at the speed of its scenario.
+    pub(crate) fn on_stalled(&mut self, now: Instant) {
+        self.quorum.watch.on_stalled(now);
+    }
+
     /// The measurement of a run that is over, with the parts of its outages.
     pub(crate) fn explained_availability(&mut self, now: Instant) -> Option<Availability> {
         let measured = self.availability(now)?;

@@ -40,6 +40,7 @@ pub(crate) struct QuorumWatch {
     /// By node.
     waits: Vec<Waits>,
     catch_ups: CatchUps,
+    stalled_at: Option<Instant>,
 }
 
 impl QuorumWatch {
@@ -56,6 +57,7 @@ impl QuorumWatch {
             // A healthy quorum needs less than the threshold for all steps of a write together.
             waits: vec![Waits::new(threshold / 2); node_count],
             catch_ups: CatchUps::default(),
+            stalled_at: None,
         }
     }
 
@@ -137,6 +139,12 @@ impl QuorumWatch {
         }
     }
 
+    /// The cluster has stalled, and gets fast links and disks. Later downloads and catch-ups say nothing about the scenario.
+    pub fn on_stalled(&mut self, now: Instant) {
+        self.nodes.numbers().for_each(|node| self.interrupt(now, node));
+        self.stalled_at = Some(now);
+    }
+
     /// Ends the watch at the end of a run. Adds the parts of the outages, the catch-ups and the downloads to its measurement.
     pub fn finish(&mut self, now: Instant, load_end: Option<Instant>, measured: Availability) -> Availability {
         self.nodes.numbers().for_each(|node| self.interrupt(now, node));
@@ -152,6 +160,9 @@ impl QuorumWatch {
         let mut downloads = std::mem::take(&mut self.downloads.ended);
         downloads.sort_stable_by_key(|download| download.from);
         let mut catch_ups = std::mem::take(&mut self.catch_ups.ended);
+        let stalled_at = self.stalled_at;
+        downloads.retain(|download| stalled_at.is_none_or(|at| download.to <= at));
+        catch_ups.retain(|catch_up| stalled_at.is_none_or(|at| catch_up.to <= at));
         // The end of the faults starts the nodes that a scenario has meant to stay away.
         let of_load = catch_ups.iter().filter(|catch_up| load_end.is_none_or(|end| catch_up.from < end));
         let longest_catch_up = of_load.map(CatchUp::length).max();
@@ -160,7 +171,7 @@ impl QuorumWatch {
         };
         catch_ups.retain(|catch_up| catch_up.length() > self.threshold || has_download(catch_up));
         catch_ups.sort_stable_by_key(|catch_up| catch_up.from);
-        Availability { parts, longest_catch_up, catch_ups, downloads, ..measured }
+        Availability { parts, longest_catch_up, catch_ups, downloads, stalled_at, ..measured }
     }
 
     fn change_belief(&mut self, now: Instant, node: u32, belief: Belief) {

@@ -24,6 +24,8 @@ impl Ending {
         };
         if cluster.now().since(progressed) > self.settle.round * STALLED_AFTER_ROUNDS {
             cluster.add_last_phase(&Act::remark([], STALLED));
+            let now = cluster.now();
+            cluster.monitor_mut().on_stalled(now);
             self.speed_up(cluster);
         }
     }
