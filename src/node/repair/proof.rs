@@ -187,8 +187,13 @@ impl Wanted<'_> {
     /// Another quorum may have a first batch of the same epoch (R28). A node that has not stored the id of its log can tell that
     /// batch from its own only by the damaged bytes.
     fn may_begin_other_log(&self, batch: &RecordBatch) -> bool {
-        let has_header = self.bytes.get(CHECKSUM_FIELD).is_some_and(|checksum| checksum != [0; 4]);
-        self.identity.is_none() && batch.base_offset() == Offset::ZERO && has_header && !self.resembles(batch)
+        let Some(checksum) = self.bytes.get(CHECKSUM_FIELD).filter(|checksum| *checksum != [0; 4]) else {
+            return false;
+        };
+        // The records and one byte of the checksum may both be damaged. Three equal bytes are no chance.
+        let wrong_bytes = checksum.iter().zip(batch.header.crc.to_be_bytes()).filter(|(own, right)| *own != right);
+        let is_own = self.resembles(batch) || wrong_bytes.count() <= 1;
+        self.identity.is_none() && batch.base_offset() == Offset::ZERO && !is_own
     }
 
     /// A producer may send the same records again in a later epoch, but no batch of a producer begins an epoch.
@@ -214,6 +219,7 @@ impl Wanted<'_> {
             Some(false) if is_careless => Reply::ProvesUncommitted(offer.last_epoch),
             Some(false) if is_overruled && self.offset < self.committed => Reply::Contradicts,
             Some(false) if is_overruled => Reply::ProvesUncommitted(offer.last_epoch),
+            _ if first.is_some_and(|batch| self.may_begin_other_log(batch)) => Reply::HasUnprovenBatch,
             _ if first.is_some() && self.epochs.epoch_at(self.offset).is_none() => Reply::HasUnprovenBatch,
             _ => Reply::Lacks,
         }
