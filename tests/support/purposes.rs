@@ -108,6 +108,7 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("new_voter_on_thin_link", Reaches("snapshot:downloading voters:added")),
     ("region_lost", Reaches("fault:kill leader_change")),
     ("rolling_restart", Reaches("fault:shutdown leader_change")),
+    ("stalling_regions", Reaches("fault:stall fault:kill leader_change")),
     // clients, clocks
     ("idempotent_producers", Reaches("leader_change fault:kill property:producers_in_order")),
     ("late_fetches_confirm_nothing", Reaches("fault:cut_one_way leader_change property:reads_are_confirmed")),

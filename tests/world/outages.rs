@@ -56,6 +56,17 @@ fn longest_part(run: &Value) -> &Value {
     checked_parts(run).iter().max_by_key(|part| length(part)).expect("an outage")
 }
 
+/// R30. Without its rules, one failover in six has such a part.
+#[test]
+fn no_failover_over_three_regions_waits_for_its_dead_leader_again_or_splits_the_votes() {
+    let desk = Desk::new("outages/turns");
+    for seed in 1..=20 {
+        let run = desk.json(&["run", "stalling_regions", "--seed", &seed.to_string()], 0);
+        let is_needless = |part: &&Value| kind(part) == "waiting_again" || part["failure"] == "split_vote";
+        assert_eq!(checked_parts(&run).iter().find(is_needless), None, "{}", run["replay"]);
+    }
+}
+
 #[test]
 fn the_parts_add_up_to_each_outage_under_random_faults() {
     let desk = Desk::new("outages/random");
