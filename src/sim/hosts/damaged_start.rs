@@ -43,6 +43,10 @@ impl Host {
         let capacity_bytes = self.used_bytes() * 100 / FULL_PERCENT + spare_bytes;
         harms.iter().filter(|harm| !harm.is_derived()).for_each(|harm| harm.write_to(&mut self.disk));
         self.disk.write_back();
+        // That file lists the former keys. Without it, the replacement of these keys is the operator's job, as after a wipe.
+        if harms.iter().any(|harm| harm.file == FileName::MetaProperties) {
+            self.identity.given_up.clear();
+        }
         self.damaged_start = Some(Box::new(DamagedStart { intact, harms, capacity_bytes, has_claimed_proof: false }));
         self.retain_harms(|harm| harm.is_derived() || matches!(harm.kind, HarmKind::Unreadable { .. }));
     }

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use crate::check::event::{DamageEvent, ObservedEvent};
 use crate::check::{BatchMark, Damage};
+use crate::ids::{Epoch, Offset};
 use crate::log::{Advice, FileName, SnapshotId};
 use crate::node::repair::proof::Reply;
 use crate::node::repair::wait::Wait;
@@ -152,7 +153,32 @@ impl Cluster<'_> {
         let open = ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end());
         let own = open.filter(|record| log.at(record.offset) == Some(record.batch));
         let mut lists = own.map(|record| Vec::from_iter(record.voters.keys().map(|key| HostId(key.id.0))));
-        is_majority(self.roster.voters()) && lists.all(|voters| is_majority(&voters))
+        // A candidate counts the voters of its own log, and gets no vote from a longer log.
+        let could_win = |candidate: HostId| {
+            let is_supporter = |voter: &&HostId| {
+                **voter != host && can_vote(&&self.hosts[**voter]) && self.log_rank(**voter) <= self.log_rank(candidate)
+            };
+            let voters = self.voters_in_log(candidate);
+            candidate != host && 2 * voters.iter().filter(is_supporter).count() > voters.len()
+        };
+        let has_candidate = self.roster.nodes().filter(|&node| can_vote(&&self.hosts[node])).any(could_win);
+        is_majority(self.roster.voters()) && lists.all(|voters| is_majority(&voters)) && has_candidate
+    }
+
+    /// The last uncommitted voters in the log of this node, or else the committed ones.
+    fn voters_in_log(&self, node: HostId) -> Vec<HostId> {
+        let (ledger, log) = (self.monitor.ledger(), self.hosts[node].marks.view().log);
+        let own = ledger.voter_records().iter().filter(|record| log.at(record.offset) == Some(record.batch));
+        let uncommitted = own.filter(|record| ledger.committed().at(record.offset) != Some(record.batch));
+        match uncommitted.max_by_key(|record| record.offset) {
+            Some(record) => record.voters.keys().map(|key| HostId(key.id.0)).collect(),
+            None => self.roster.voters().to_vec(),
+        }
+    }
+
+    /// The last epoch and the end of a node's log, by which voters compare logs.
+    fn log_rank(&self, node: HostId) -> Option<(Epoch, Offset)> {
+        self.hosts[node].marks.view().log.last().map(|last| (last.epoch, last.end))
     }
 
     fn restore_backup(&mut self, hooks: &mut impl Hooks, host: HostId, limit: RepairMark) {
