@@ -144,8 +144,12 @@ impl Recovery {
     fn describe(&self, lack: Lack) -> Hole {
         let found = &self.search.as_ref().expect("invariant: an audit repairs nothing").found;
         let listed_epochs = self.texts.checkpoint.clone().unwrap_or_default();
-        // Without the checkpoint, nothing shows which of two batches has the wrong epoch if the epoch falls between them.
-        let doubts_previous = listed_epochs.entries().is_empty() && self.scan.epoch_conflict().is_some();
+        // Without the checkpoint, nothing shows which of two batches has the wrong epoch if the epoch falls between them. But the
+        // first one is right if the batch before it has the same epoch.
+        let last_epoch_start = self.scan.epochs.last().map(|last| last.start);
+        let is_confirmed = last_epoch_start < self.scan.cursor_of_last().map(|last| last.offset);
+        let doubts_previous =
+            listed_epochs.entries().is_empty() && self.scan.epoch_conflict().is_some() && !is_confirmed;
         let cursor = self.scan.cursor_of_last().filter(|_| doubts_previous).unwrap_or(self.scan.cursor());
         let mut verified_epochs = self.scan.epochs.clone();
         verified_epochs.truncate_from(cursor.offset);
