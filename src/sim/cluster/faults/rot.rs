@@ -316,8 +316,11 @@ impl Host {
     pub(in crate::sim::cluster) fn remove_missing_orphans(&mut self) {
         for Harm { file, kind } in self.harms().to_vec() {
             let is_orphan = match file {
+                // A cut can make a sealed segment the active one, which needs no index files.
                 FileName::Index(base) | FileName::TimeIndex(base) => {
-                    !self.disk.names.contains_key(&FileName::Segment(base))
+                    let is_later_segment = |file: &FileName| matches!(file, FileName::Segment(next) if *next > base);
+                    let is_sealed = self.disk.names.keys().any(is_later_segment);
+                    !is_sealed || !self.disk.names.contains_key(&FileName::Segment(base))
                 }
                 // The start has written this file again, unless the log is empty.
                 _ => file == FileName::LeaderEpochCheckpoint,

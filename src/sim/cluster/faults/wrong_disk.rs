@@ -19,7 +19,8 @@ use crate::node::Input;
 use crate::node::output::Output;
 use crate::node::wire::log_tag;
 use crate::node::wire::peer_request::DecodedFrame;
-use crate::protocol::ConnectionId;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::{Api, ConnectionId};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
@@ -79,8 +80,16 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
         let is_client =
             |connection| self.network.peer(host, connection).is_some_and(|peer| self.hosts.get(peer.index()).is_none());
+        // A FetchSnapshot does not name the log of its sender.
+        let lacks_final_id = |connection| {
+            let sender = self.network.peer(host, connection).and_then(|peer| self.hosts.get(peer.index())?.node());
+            sender.and_then(|node| node.replica().log_identity()?.final_id()).is_none()
+        };
         let unwanted = match &input {
             Input::PeerFrame { connection, frame, decoded: DecodedFrame::Request(_) } if !has_final_id(frame) => {
+                Some(*connection)
+            }
+            Input::Frame { connection, frame } if is_fetch_snapshot(frame) && lacks_final_id(*connection) => {
                 Some(*connection)
             }
             Input::Frame { connection, .. } if is_client(*connection) => Some(*connection),
@@ -145,6 +154,10 @@ impl Cluster<'_> {
         let peer = self.network.peer(host, connection).and_then(|peer| self.hosts[peer].node());
         peer.and_then(|node| node.replica().log_identity()?.final_id()).is_some()
     }
+}
+
+fn is_fetch_snapshot(request: &Bytes) -> bool {
+    RequestStart::parse(request).is_ok_and(|start| Api::find(start.key) == Some(Api::FetchSnapshot))
 }
 
 /// Whether the sender of this request has a log with a final id.
