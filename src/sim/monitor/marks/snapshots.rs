@@ -53,15 +53,14 @@ impl SnapshotFiles {
     fn list(&mut self, disk: &Disk) {
         let mut before = std::mem::take(&mut self.removed);
         before.append(&mut self.named);
-        for (&file, &number) in
+        for (&file, _) in
             disk.names.iter().rev().take_while(|(file, _)| {
                 !matches!(file, FileName::Segment(_) | FileName::Index(_) | FileName::TimeIndex(_))
             })
         {
             let FileName::Snapshot(id) = file else { continue };
-            if id.end == Offset::ZERO || disk.durable_names.get(&file) != Some(&number) {
-                continue;
-            }
+            // A snapshot that is taken again counts by its earlier file, until the new one has the name durably.
+            let Some(&number) = disk.durable_names.get(&file).filter(|_| id.end > Offset::ZERO) else { continue };
             let known = before.iter().find(|known| (known.0, known.1) == (id, number)).map(|known| known.2);
             let is_valid = known.unwrap_or_else(|| {
                 let content = Snapshot::parse(id, &Bytes::from(disk.files[number].durable().into_owned()));
