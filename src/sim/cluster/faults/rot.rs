@@ -164,9 +164,13 @@ impl Cluster<'_> {
         let (former_end, had_vote) = (state.marks.view().durable_end(), state.marks.view().quorum.is_some());
         let given_up = decision.repairs.discarded.iter().filter(|discarded| discarded.is_damaged).map(|it| it.file);
         for file in start.harms.iter().map(|harm| harm.file).chain(given_up) {
+            // An unreadable byte may lie where no checksum covers it.
+            let is_unreadable = |harm: &Harm| harm.file == file && matches!(harm.kind, HarmKind::Unreadable { .. });
+            let is_discarded = decision.repairs.discarded.iter().any(|discarded| discarded.file == file);
+            let is_unread = is_discarded && start.harms.iter().any(is_unreadable);
             // A peer's snapshot may have taken the place of the damaged one.
             if let FileName::Snapshot(id) = file
-                && Snapshot::parse(id, &state.disk.content(file).to_vec().into()).is_err()
+                && (is_unread || Snapshot::parse(id, &state.disk.content(file).to_vec().into()).is_err())
             {
                 state.marks.distrust(id);
             }
