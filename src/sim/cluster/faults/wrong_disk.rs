@@ -23,6 +23,7 @@ use crate::protocol::codec::RequestStart;
 use crate::protocol::{Api, ConnectionId};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::faults::corruption::has_log_id;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
 use crate::sim::hosts::State;
@@ -80,18 +81,19 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
         let is_client =
             |connection| self.network.peer(host, connection).is_some_and(|peer| self.hosts.get(peer.index()).is_none());
-        // A FetchSnapshot does not name the log of its sender.
+        // Neither a FetchSnapshot nor the Fetch of a repair names the log of its sender.
         let lacks_final_id = |connection| {
-            let sender = self.network.peer(host, connection).and_then(|peer| self.hosts.get(peer.index())?.node());
-            sender.and_then(|node| node.replica().log_identity()?.final_id()).is_none()
+            let sender = self.network.peer(host, connection).and_then(|peer| self.hosts.get(peer.index()));
+            sender.is_none_or(|sender| match sender.node() {
+                Some(node) => node.replica().log_identity().and_then(LogIdentity::final_id).is_none(),
+                None => !has_log_id(sender.marked_disk()),
+            })
         };
         let unwanted = match &input {
             Input::PeerFrame { connection, frame, decoded: DecodedFrame::Request(_) } if !has_final_id(frame) => {
                 Some(*connection)
             }
-            Input::Frame { connection, frame } if is_fetch_snapshot(frame) && lacks_final_id(*connection) => {
-                Some(*connection)
-            }
+            Input::Frame { connection, frame } if is_fetch(frame) && lacks_final_id(*connection) => Some(*connection),
             Input::Frame { connection, .. } if is_client(*connection) => Some(*connection),
             _ => None,
         };
@@ -156,8 +158,9 @@ impl Cluster<'_> {
     }
 }
 
-fn is_fetch_snapshot(request: &Bytes) -> bool {
-    RequestStart::parse(request).is_ok_and(|start| Api::find(start.key) == Some(Api::FetchSnapshot))
+fn is_fetch(request: &Bytes) -> bool {
+    RequestStart::parse(request)
+        .is_ok_and(|start| matches!(Api::find(start.key), Some(Api::Fetch | Api::FetchSnapshot)))
 }
 
 /// Whether the sender of this request has a log with a final id.
