@@ -1,4 +1,4 @@
-//! The parts of an outage: what the quorum did in each stretch of it. `trace::quorum` finds them, and results store them.
+//! The parts of an outage, each with the activity of the quorum in that stretch. `trace::quorum` finds them, and results store them.
 
 use std::time::Duration;
 
