@@ -5,7 +5,7 @@
 //!
 //! | stream | its draws | the neutral choice |
 //! |---|---|---|
-//! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, hold, reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
+//! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, hold; distance between regions; reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
 //! | `disk 2` | for each operation its duration, for a sync also slowness and failure; after a power loss, which unsynced data survives | the shortest; only synced data |
 //! | `clock 1` | drift | none |
 //! | `nemesis` | when faults begin: the mean pause, the offsets of the wall clocks, then for each turn the kind of fault (0 is none) and the pause | no fault, the longest pause |
