@@ -316,7 +316,7 @@ impl Timers {
             _ if self.stop_by.is_some() || mirror.voters().len() == 1 && role == RoleKind::Prospective => return None,
             (_, RoleKind::Prospective) => self.earliest,
             (RoleKind::Prospective, RoleKind::Candidate) if self.turns.must_yield() && !self.is_leader_gone => {
-                self.earliest
+                self.step.earliest_before
             }
             (RoleKind::Prospective, RoleKind::Follower | RoleKind::Unattached)
                 if is_same_epoch && self.step.must_keep_pre_vote =>
