@@ -77,7 +77,9 @@ impl Cluster<'_> {
                 },
                 Ok(Ok(decision)) => Box::new(decision),
             };
-            if decision.ready.recovered.recovering.is_some() && self.restores_only_voter(hooks, host) {
+            let recovered = &decision.ready.recovered;
+            let may_wait_for_leader = recovered.recovering.is_some() || recovered.snapshots.bootstrap.is_empty();
+            if may_wait_for_leader && self.restores_only_voter(hooks, host) {
                 return;
             }
             self.end_standstill(host);
