@@ -11,7 +11,7 @@ fn each_scenario_with_steps_reaches_its_situation_or_catches_its_bug() {
     let is_for_others = |path: &str| ["/servers/", "/brokers/", "/cores/"].iter().any(|folder| path.contains(folder));
     // The tests of plants and of mistakes demand the violations that scenarios expect.
     scenarios.retain(|(named, _)| !is_for_others(&named.path) && named.scenario.expect().violates.is_none());
-    purposes::prove(&cases::sample(20, scenarios), None, if cases::are_all() { 21 } else { 5 });
+    purposes::prove(&cases::sample(20, scenarios), None, 21);
 }
 
 /// The tests of a core demand each finding with the scenario that its list names.
