@@ -42,6 +42,7 @@ enum Input {
 }
 
 impl Turns {
+    /// A step begins. The mirror has the state before that step.
     pub fn on_input(&mut self, mirror: &Mirror, input: StepInput<'_>) {
         self.input = match input {
             StepInput::PeerRequest { request: Request::BeginQuorumEpoch(_) | Request::EndQuorumEpoch(_), .. } => {
