@@ -57,18 +57,26 @@ func (s *server) awaitBarrier() error {
 	queued := s.openEntries + int(s.shown.LastIndex) - int(s.shown.CommitIndex)
 	s.openEntries++
 	defer func() { s.openEntries-- }()
-	barrier := func() error { return await(s.raft.Barrier(s.node.RequestTimeout())) }
 	if queued <= shortBatchesMax*s.node.Number("append_entries", 1) {
-		return barrier()
+		return s.barrier()
 	}
 	done := make(chan error, 1)
-	go func() { done <- barrier() }()
+	go func() { done <- s.barrier() }()
 	select {
 	case err := <-done:
 		return err
 	case <-time.After(4 * s.node.ElectionTimeout()):
 		return fmt.Errorf("%w: the barrier waits behind %d entries", kit.ErrRefused, queued)
 	}
+}
+
+func (s *server) barrier() error {
+	future := s.raft.Barrier(s.node.RequestTimeout())
+	if err := await(future); err != nil {
+		return err
+	}
+	s.machine.passBarrier(future.(raft.IndexFuture).Index())
+	return nil
 }
 
 func (s *server) Resign() {

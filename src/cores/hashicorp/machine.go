@@ -11,26 +11,47 @@ import (
 )
 
 // A machine passes the library's calls to the kit's state machine.
-type machine struct{ node *kit.Node }
+type machine struct {
+	node  *kit.Node
+	index uint64 // Of the last entry that the kit has got.
+}
 
 type (
-	batchingMachine      struct{ machine }
-	configurationMachine struct{ machine }
+	batchingMachine      struct{ *machine }
+	configurationMachine struct{ *machine }
 )
 
-func newMachine(node *kit.Node) raft.FSM {
+func (m *machine) withInterfaces() raft.FSM {
 	switch {
-	case node.IsOn("batching_fsm"):
-		return batchingMachine{machine{node}}
-	case node.IsOn("configuration_store"):
-		return configurationMachine{machine{node}}
+	case m.node.IsOn("batching_fsm"):
+		return batchingMachine{m}
+	case m.node.IsOn("configuration_store"):
+		return configurationMachine{m}
 	}
-	return machine{node}
+	return m
+}
+
+func (m *machine) apply(index uint64, value []byte) {
+	m.index = index
+	m.node.Apply(index, value)
+}
+
+func (m *machine) restore(state kit.Snapshot) {
+	m.index = state.Index
+	m.node.Restore(state)
+}
+
+// passBarrier counts an entry that the library hides from the FSM. A snapshot's index counts such entries too. Without
+// this call, a read at a restored node would name a later end of the log than a read at the next leader.
+func (m *machine) passBarrier(index uint64) {
+	if index > m.index {
+		m.apply(index, nil)
+	}
 }
 
 // Apply responds with the index, so that Append notices a response that reaches the wrong client.
-func (m machine) Apply(entry *raft.Log) any {
-	m.node.Apply(entry.Index, entry.Data)
+func (m *machine) Apply(entry *raft.Log) any {
+	m.apply(entry.Index, entry.Data)
 	return entry.Index
 }
 
@@ -38,7 +59,7 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
 	responses := make([]any, len(entries))
 	for i, entry := range entries {
 		if entry.Type == raft.LogConfiguration {
-			m.node.Apply(entry.Index, nil)
+			m.apply(entry.Index, nil)
 		} else {
 			responses[i] = m.Apply(entry)
 		}
@@ -47,16 +68,16 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
 }
 
 func (m configurationMachine) StoreConfiguration(index uint64, _ raft.Configuration) {
-	m.node.Apply(index, nil)
+	m.apply(index, nil)
 }
 
-func (m machine) Snapshot() (raft.FSMSnapshot, error) { return digest(m.node.Digest()), nil }
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return digest(m.node.Digest()), nil }
 
-func (m machine) Restore(source io.ReadCloser) error {
+func (m *machine) Restore(source io.ReadCloser) error {
 	var state kit.Snapshot
 	err := binary.Read(source, binary.BigEndian, &state)
 	if err == nil {
-		m.node.Restore(state)
+		m.restore(state)
 	}
 	return err
 }

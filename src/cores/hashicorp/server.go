@@ -17,11 +17,12 @@ import (
 )
 
 type server struct {
-	node  *kit.Node
-	raft  *raft.Raft
-	store *store
-	log   *logStore
-	loop  mainLoop
+	node    *kit.Node
+	raft    *raft.Raft
+	store   *store
+	log     *logStore
+	loop    mainLoop
+	machine *machine
 
 	stopping         context.Context
 	stop             context.CancelFunc
@@ -59,12 +60,13 @@ func start(node *kit.Node) *server {
 	s.store.finishTornBootstrap(firstConfiguration(node))
 	s.log = &logStore{server: s}
 	s.log.open()
+	s.machine = &machine{node: node}
 	if config.NoSnapshotRestoreOnStart && len(s.store.snapshots) > 0 {
-		node.Restore(s.store.newestSnapshot())
+		s.machine.restore(s.store.newestSnapshot())
 	}
 	s.startTasks(config)
 	var err error
-	s.raft, err = raft.NewRaft(config, newMachine(node), s.log, s.store, snapshots{s}, transport)
+	s.raft, err = raft.NewRaft(config, s.machine.withInterfaces(), s.log, s.store, snapshots{s}, transport)
 	check(err)
 	s.followMainLoop()
 	s.takeReplayedVoters()
