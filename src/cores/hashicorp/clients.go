@@ -21,10 +21,11 @@ func (s *server) Append(value []byte) (uint64, error) {
 	}
 	s.openEntries++
 	defer func() { s.openEntries-- }()
-	future := s.raft.Apply(value, s.node.RequestTimeout())
-	if err := await(future); err != nil {
+	applied, err := s.await("Apply", func() raft.Future { return s.raft.Apply(value, s.node.RequestTimeout()) })
+	if err != nil {
 		return 0, err
 	}
+	future := applied.(raft.ApplyFuture)
 	if future.Response() != future.Index() {
 		panic(fmt.Sprintf("the entry %d has the response of the entry %v", future.Index(), future.Response()))
 	}
@@ -71,8 +72,8 @@ func (s *server) awaitBarrier() error {
 }
 
 func (s *server) barrier() error {
-	future := s.raft.Barrier(s.node.RequestTimeout())
-	if err := await(future); err != nil {
+	future, err := s.await("Barrier", func() raft.Future { return s.raft.Barrier(s.node.RequestTimeout()) })
+	if err != nil {
 		return err
 	}
 	s.machine.passBarrier(future.(raft.IndexFuture).Index())
@@ -96,7 +97,15 @@ func (s *server) Shutdown() {
 		}
 	}
 	s.stop()
+	if !s.node.IsOn(extraCallsSetting) {
+		check(s.raft.Shutdown().Error())
+		return
+	}
+	go s.callAnything()
 	check(s.raft.Shutdown().Error())
+	check(s.raft.Shutdown().Error()) // A second call must return too.
+	go s.callAnything()
+	s.checkCallsAfterShutdown()
 }
 
 // firstTransfer may name any node. If that is no other voter, the library must refuse, and then chooses itself.
@@ -106,14 +115,14 @@ func (s *server) firstTransfer() bool {
 	}
 	named := s.anyNode()
 	canLead := named != s.node.ID && slices.Contains(s.voters(), named)
-	return s.transfers(func() raft.Future { return s.raft.LeadershipTransferToServer(idOf(named), addressOf(named)) }) ||
-		!canLead && s.transfers(s.raft.LeadershipTransfer)
+	toNamed := func() raft.Future { return s.raft.LeadershipTransferToServer(idOf(named), s.addressOf(named)) }
+	return s.transfers(toNamed) || !canLead && s.transfers(s.raft.LeadershipTransfer)
 }
 
 // transfers returns whether a transfer of leadership has succeeded.
 func (s *server) transfers(begin func() raft.Future) bool {
 	s.unfinishedTransfers++
-	if begin().Error() != nil {
+	if _, err := s.mustReturn("LeadershipTransfer", begin); err != nil {
 		return false
 	}
 	s.unfinishedTransfers--
@@ -121,12 +130,12 @@ func (s *server) transfers(begin func() raft.Future) bool {
 }
 
 // await marks the errors that the library returns before it has written an entry.
-func await(future raft.Future) error {
-	err := future.Error()
+func (s *server) await(name string, call func() raft.Future) (raft.Future, error) {
+	future, err := s.mustReturn(name, call)
 	for _, refusal := range []error{raft.ErrNotLeader, raft.ErrLeadershipTransferInProgress, raft.ErrEnqueueTimeout} {
 		if errors.Is(err, refusal) {
-			return fmt.Errorf("%w: %w", kit.ErrRefused, err)
+			return future, fmt.Errorf("%w: %w", kit.ErrRefused, err)
 		}
 	}
-	return err
+	return future, err
 }

@@ -24,7 +24,7 @@ const liveBootstrapSetting, restoreCommittedSetting = "live_bootstrap", "restore
 // The library's defaults.
 var deployed = map[string]any{
 	"pre_vote": true, "short_lease": true, "real_timeouts": true, "append_entries": 64, "rpcs_in_flight": 2,
-	"trailing_logs": 10240, "cached_entries": 512, "snapshot_delay_percent": 0,
+	"trailing_logs": 10240, "cached_entries": 512, "snapshot_delay_percent": 0, "pooled_connections": 3,
 }
 
 func declare(name string) kit.Core {
@@ -43,6 +43,7 @@ func declare(name string) kit.Core {
 		extraCallsSetting:  kit.Switch(),
 		barrierReads:       kit.Off(),
 
+		"pooled_connections":     kit.Range(1, 4),
 		"log_cache":              kit.Switch(),
 		"cached_entries":         kit.Range(1, 512),
 		"batching_fsm":           kit.Switch(),

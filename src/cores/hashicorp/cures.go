@@ -16,6 +16,7 @@ import (
 type cure struct{ name, finding string }
 
 var (
+	abandonBufferedCalls  = newCure("abandon_buffered_calls", "buffered_call_outlives_shutdown")
 	clearOldCandidate     = newCure("clear_old_candidate", "torn_vote_skips_log_check")
 	commitOnlyMatched     = newCure("commit_only_matched", "commit_passes_matched_entries")
 	dropConflictingLog    = newCure("drop_conflicting_log", "install_keeps_conflicting_log")

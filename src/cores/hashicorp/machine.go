@@ -12,8 +12,9 @@ import (
 
 // A machine passes the library's calls to the kit's state machine.
 type machine struct {
-	node  *kit.Node
-	index uint64 // Of the last entry that the kit has got.
+	node         *kit.Node
+	index        uint64 // Of the last entry that the kit has got.
+	isPersisting bool   // From Persist to Release, which follows the compaction.
 }
 
 type (
@@ -71,26 +72,41 @@ func (m configurationMachine) StoreConfiguration(index uint64, _ raft.Configurat
 	m.apply(index, nil)
 }
 
-func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return digest(m.node.Digest()), nil }
+func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return frozenState{m, m.node.Digest()}, nil }
 
 func (m *machine) Restore(source io.ReadCloser) error {
 	var state kit.Snapshot
-	err := binary.Read(source, binary.BigEndian, &state)
-	if err == nil {
-		m.restore(state)
+	if err := binary.Read(source, binary.BigEndian, &state); err != nil {
+		return err
 	}
-	return err
+	m.restore(state)
+	return nil
 }
 
-type digest uint32
+type frozenState struct {
+	machine *machine
+	digest  uint32
+}
 
 // Persist adds the snapshot's index and term, because the library does not pass them to Restore.
-func (d digest) Persist(to raft.SnapshotSink) error {
+func (f frozenState) Persist(to raft.SnapshotSink) error {
 	own := to.(*sink)
-	own.isOwn = true
-	state := kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: uint32(d)}
+	own.isOwn, f.machine.isPersisting = true, true
+	state := kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: f.digest}
 	check(binary.Write(to, binary.BigEndian, state))
+	_, err := to.Write(padding(f.machine.node))
+	check(err)
 	return to.Close()
 }
 
-func (digest) Release() {}
+func (f frozenState) Release() { f.machine.isPersisting = false }
+
+// With the most padding, a snapshot exceeds the buffers of NetworkTransport, which hold 256 KiB.
+const paddingSetting, paddingBytesMax = "snapshot_padding_bytes", 1 << 19
+
+var zeros [paddingBytesMax]byte
+
+// padding follows the state in each snapshot.
+func padding(node *kit.Node) []byte {
+	return zeros[:min(node.Number(paddingSetting, 0), paddingBytesMax)]
+}

@@ -12,5 +12,6 @@ func main() {
 	for _, name := range []string{monotonicSetting, liveBootstrapSetting, restoreCommittedSetting} {
 		core.Settings[name] = kit.Switch()
 	}
+	core.Settings[paddingSetting], core.Deployed[paddingSetting] = kit.Range(0, paddingBytesMax), 0
 	kit.Main(core, start)
 }

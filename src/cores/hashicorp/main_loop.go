@@ -18,6 +18,7 @@ type mainLoop struct {
 	requests chan raft.RPC // It has only the first of those, so it is empty when the library has taken that one.
 
 	isAwake   bool
+	sleptAt   time.Time
 	event     event // The last one.
 	hasStalls bool  // Since the goroutine has begun to wait. A vote may then be on its way to it.
 
@@ -74,9 +75,11 @@ func (s *server) followMainLoop() {
 	*field[func() time.Time](s.raft, "mainThreadSaturation", "nowFn") = func() time.Time {
 		switch works := !workBegan.IsZero(); {
 		case works && !l.isAwake:
+			s.checkOpenCalls(time.Since(l.sleptAt))
 			s.onWake(l.takenRequest())
 		case !works && l.isAwake:
 			l.isAwake, l.isOvertaken, l.hasStalls = false, false, s.node.HasStalls()
+			l.sleptAt = time.Now()
 		}
 		return time.Now()
 	}

@@ -6,8 +6,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -35,20 +33,37 @@ func (s *server) ChangeVoters(wanted []int) error {
 		return errResigns
 	}
 	if slices.Contains(wanted, changed[0]) {
-		return await(s.raft.AddVoter(idOf(changed[0]), addressOf(changed[0]), index, changeTimeout))
+		return s.awaitChange("AddVoter", changed[0], index)
 	}
-	return await(s.raft.DemoteVoter(idOf(changed[0]), index, changeTimeout))
+	return s.awaitChange("DemoteVoter", changed[0], index)
 }
 
 func (s *server) AddMember(_ context.Context, node int) error {
-	return await(s.raft.AddNonvoter(idOf(node), addressOf(node), s.configurationIndex(), changeTimeout))
+	return s.awaitChange("AddNonvoter", node, s.configurationIndex())
 }
 
 func (s *server) RemoveMember(_ context.Context, node int) error {
 	if s.resignsInsteadOfDemoting(node) {
 		return errResigns
 	}
-	return await(s.raft.RemoveServer(idOf(node), s.configurationIndex(), changeTimeout))
+	return s.awaitChange("RemoveServer", node, s.configurationIndex())
+}
+
+func (s *server) awaitChange(name string, node int, index uint64) error {
+	_, err := s.await(name, s.change(name, node, s.addressOf(node), index, changeTimeout))
+	return err
+}
+
+// change returns the library's call with this name.
+func (s *server) change(
+	name string, node int, address raft.ServerAddress, index uint64, timeout time.Duration,
+) func() raft.Future {
+	return map[string]func() raft.Future{
+		"AddVoter":     func() raft.Future { return s.raft.AddVoter(idOf(node), address, index, timeout) },
+		"AddNonvoter":  func() raft.Future { return s.raft.AddNonvoter(idOf(node), address, index, timeout) },
+		"DemoteVoter":  func() raft.Future { return s.raft.DemoteVoter(idOf(node), index, timeout) },
+		"RemoveServer": func() raft.Future { return s.raft.RemoveServer(idOf(node), index, timeout) },
+	}[name]
 }
 
 // configurationIndex reads a private field, because GetConfiguration always returns the index 0.
@@ -68,7 +83,7 @@ func firstConfiguration(node *kit.Node) (first raft.Configuration) {
 		return first
 	}
 	for _, member := range members {
-		server := raft.Server{ID: idOf(member), Address: addressOf(member), Suffrage: raft.Nonvoter}
+		server := raft.Server{ID: idOf(member), Address: firstAddressOf(member), Suffrage: raft.Nonvoter}
 		if slices.Contains(node.Voters, member) {
 			server.Suffrage = raft.Voter
 		}
@@ -86,21 +101,4 @@ func membersOf(configuration raft.Configuration) kit.Members {
 	}
 	slices.Sort(voters)
 	return kit.Members{Voters: voters}
-}
-
-// addressOf differs from the id, so that the library cannot take one for the other.
-func addressOf(node int) raft.ServerAddress { return raft.ServerAddress(addressPrefix + idOf(node)) }
-
-const addressPrefix = "node"
-
-func idOf(node int) raft.ServerID { return raft.ServerID(strconv.Itoa(node)) }
-
-// nodeOf takes an id or an address.
-func nodeOf[Name ~string | ~[]byte](name Name) int {
-	if len(name) == 0 {
-		return kit.None
-	}
-	node, err := strconv.Atoi(strings.TrimPrefix(string(name), addressPrefix))
-	check(err)
-	return node
 }

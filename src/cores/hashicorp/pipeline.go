@@ -25,6 +25,9 @@ type pipelinedCall struct {
 }
 
 func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
+	if err := t.server.reach(id, to); err != nil {
+		return nil, err
+	}
 	inner, err := t.NetworkTransport.AppendEntriesPipeline(id, to)
 	if err != nil {
 		return nil, err

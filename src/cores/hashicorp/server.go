@@ -23,6 +23,8 @@ type server struct {
 	log     *logStore
 	loop    mainLoop
 	machine *machine
+	calls   openCalls
+	moves   moves
 
 	stopping         context.Context
 	stop             context.CancelFunc
@@ -72,7 +74,8 @@ func start(node *kit.Node) *server {
 	s.takeReplayedVoters()
 	if node.IsOn(liveBootstrapSetting) {
 		// Every node tries at every start, and relies on the library's refusal.
-		err := s.raft.BootstrapCluster(firstConfiguration(node)).Error()
+		first := firstConfiguration(node)
+		_, err := s.mustReturn("BootstrapCluster", func() raft.Future { return s.raft.BootstrapCluster(first) })
 		if !errors.Is(err, raft.ErrCantBootstrap) && !errors.Is(err, raft.ErrNotVoter) {
 			check(err)
 		}
@@ -80,6 +83,7 @@ func start(node *kit.Node) *server {
 	// A filter runs within each change of role or leader, so no such change is missed.
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(observed *raft.Observation) bool {
 		s.forgetOldTransfer(observed)
+		s.noteRemoval(observed)
 		s.changed.wakeAll()
 		s.mayCallSoon()
 		node.ShowView()

@@ -1,4 +1,4 @@
-// The library's SnapshotStore. Snapshots are records of the store's journal.
+// The library's SnapshotStore. Snapshots are records of the store's journal, without their padding.
 
 package main
 
@@ -33,7 +33,8 @@ func (s snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	for _, kept := range s.store.snapshots {
 		if kept.Meta.ID == id {
 			content, err := binary.Append(nil, binary.BigEndian, kept.State)
-			return &kept.Meta, io.NopCloser(bytes.NewReader(content)), err
+			padded := io.MultiReader(bytes.NewReader(content), bytes.NewReader(padding(s.node)))
+			return &kept.Meta, io.NopCloser(padded), err
 		}
 	}
 	return nil, nil, fmt.Errorf("the store has no snapshot %s", id)
@@ -62,6 +63,10 @@ func (s *sink) Close() error {
 	whole := snapshot{Meta: s.meta}
 	if err := binary.Read(s, binary.BigEndian, &whole.State); err != nil {
 		return err
+	}
+	if wanted := len(padding(s.server.node)); s.Len() != wanted {
+		const text = "the library keeps a snapshot with %d bytes behind its state, expected %d"
+		s.server.node.Crash(fmt.Sprintf(text, s.Len(), wanted))
 	}
 	if s.isOvertaken() {
 		return errOvertaken

@@ -37,7 +37,7 @@ func (s *server) takeSnapshots(interval time.Duration, threshold uint64) {
 		if s.raft.AppliedIndex() < s.store.newestSnapshot().Index+threshold {
 			continue
 		}
-		if err := s.raft.Snapshot().Error(); err != nil {
+		if _, err := s.mustReturn("Snapshot", func() raft.Future { return s.raft.Snapshot() }); err != nil {
 			s.node.Logf("Snapshot has failed: %v", err)
 		}
 	}

@@ -18,13 +18,11 @@ type transport struct {
 	server *server
 }
 
-const pooledConnsMax = 3
-
 func newTransport(s *server, logger hclog.Logger) *transport {
 	config := &raft.NetworkTransportConfig{
 		Stream:                  streams{s.node.Listen(), s.node},
 		Logger:                  logger,
-		MaxPool:                 pooledConnsMax,
+		MaxPool:                 s.node.Number("pooled_connections", 3),
 		MaxRPCsInFlight:         s.node.Number("rpcs_in_flight", raft.DefaultMaxRPCsInFlight),
 		Timeout:                 s.node.RequestTimeout(),
 		MsgpackUseNewTimeFormat: true,
@@ -72,6 +70,9 @@ func (t *transport) SetHeartbeatHandler(fastPath func(raft.RPC)) {
 func (t *transport) RequestPreVote(
 	id raft.ServerID, to raft.ServerAddress, request *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse,
 ) error {
+	if err := t.server.reach(id, to); err != nil {
+		return err
+	}
 	err := t.NetworkTransport.RequestPreVote(id, to, request, response)
 	if response.Granted {
 		t.server.suspendElectionTimer()
@@ -83,6 +84,9 @@ func (t *transport) RequestPreVote(
 func (t *transport) RequestVote(
 	id raft.ServerID, to raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
 ) error {
+	if err := t.server.reach(id, to); err != nil {
+		return err
+	}
 	err := t.requestVote(id, to, request, response)
 	t.server.withholdLateVote(request, response)
 	return err
@@ -91,6 +95,9 @@ func (t *transport) RequestVote(
 func (t *transport) TimeoutNow(
 	id raft.ServerID, to raft.ServerAddress, request *raft.TimeoutNowRequest, response *raft.TimeoutNowResponse,
 ) error {
+	if err := t.server.reach(id, to); err != nil {
+		return err
+	}
 	if t.server.isTransferEarly(nodeOf(id)) {
 		return errNotCaughtUp
 	}
@@ -102,6 +109,9 @@ func (t *transport) AppendEntries(
 ) error {
 	if t.server.isSilenced() {
 		return errDiskHangs
+	}
+	if err := t.server.reachFollower(id, to, request.Term); err != nil {
+		return err
 	}
 	begun := t.server.beginAppend(id, request)
 	err := t.NetworkTransport.AppendEntries(id, to, request, response)
@@ -115,6 +125,9 @@ func (t *transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress,
 	request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
+	if err := t.server.reachFollower(id, to, request.Term); err != nil {
+		return err
+	}
 	begun := call{nodeOf(id), request.Term, request.LastLogIndex, t.server.nextMoment()}
 	err := t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
 	if err == nil && response.Success {
@@ -126,7 +139,7 @@ func (t *transport) InstallSnapshot(
 type addressProvider struct{}
 
 func (addressProvider) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
-	return addressOf(nodeOf(id)), nil
+	return firstAddressOf(nodeOf(id)), nil
 }
 
 // streams is the transport's StreamLayer.
@@ -135,7 +148,7 @@ type streams struct {
 	node *kit.Node
 }
 
-func (s streams) Addr() net.Addr { return &net.UnixAddr{Name: string(addressOf(s.node.ID))} }
+func (s streams) Addr() net.Addr { return &net.UnixAddr{Name: string(firstAddressOf(s.node.ID))} }
 
 func (s streams) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	conn, err := s.node.Dial(nodeOf(address), timeout)

@@ -61,8 +61,7 @@ func (s *server) collectAnswers() {
 func (s *server) verifyLeader(term uint64) error {
 	s.collectAnswers()
 	begin, voters, hadStalls := s.nextMoment(), s.voters(), s.node.HasStalls()
-	future := s.raft.VerifyLeader()
-	if err := await(future); err != nil || !hasQuorum(future) {
+	if future, err := s.await("VerifyLeader", s.raft.VerifyLeader); err != nil || !hasQuorum(future) {
 		return err
 	}
 	s.collectAnswers()

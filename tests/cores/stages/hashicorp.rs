@@ -36,6 +36,7 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
         meets("hashicorp", "torn_bootstrap_leaves_no_voters"),
         meets("hashicorp", "own_snapshot_overtaken"),
         meets("hashicorp", "transfer_trusts_next_index"),
+        meets("hashicorp", "buffered_call_outlives_shutdown"),
         meets("hashicorp:1.7.3", "torn_vote_skips_log_check"),
     ]);
     let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");

@@ -1,0 +1,1 @@
+../hashicorp/addresses.go

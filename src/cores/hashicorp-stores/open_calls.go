@@ -1,0 +1,1 @@
+../hashicorp/open_calls.go
