@@ -84,7 +84,10 @@ pub(crate) static SHIPPED: &[Shipped] = &[
                 "async_storage", "check_quorum", "joint_always", "keeps_applied", "late_advance", "late_compaction", "pre_vote",
                 "reports_only_failures", "short_reads", "snapshot_on_demand", "stray_calls", "suspects_leader",
             ],
-            numbers: &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "report_ticks", "stall_ticks"],
+            numbers: &[
+                "apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "report_ticks", "stall_ticks",
+                "uncommitted_bytes",
+            ],
         }),
     },
     Shipped {

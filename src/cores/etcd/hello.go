@@ -29,7 +29,7 @@ func hello() map[string]any {
 		"settings": map[string]any{
 			"pre_vote": flag, "check_quorum": flag, "joint_always": flag,
 			"message_bytes": []int{0, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
-			"entries_kept": []int{0, 255}, "apply_bytes": []int{1, 1 << 20},
+			"entries_kept": []int{0, 255}, "apply_bytes": []int{1, 1 << 20}, "uncommitted_bytes": []int{1 << 10, uncommittedBytesMax},
 			"async_storage": flag, "stall_ticks": []int{1, 15}, "late_advance": flag, "keeps_applied": flag,
 			"short_reads": flag, "late_compaction": flag, "snapshot_on_demand": flag,
 			"report_ticks": []int{1, 15}, "reports_only_failures": flag, "suspects_leader": flag, "stray_calls": flag,
@@ -38,6 +38,7 @@ func hello() map[string]any {
 		"deployed": map[string]any{
 			"pre_vote": true, "check_quorum": true, "message_bytes": 1 << 20, "apply_bytes": 1 << 20,
 			"inflight_messages": 512, "inflight_bytes": 1 << 30, "entries_kept": 5000, "stall_ticks": 1, "report_ticks": 1,
+			"uncommitted_bytes": uncommittedBytesMax,
 		},
 		"limits": map[string]string{"appends_in_flight": "inflight_messages"},
 		"promises": map[string][]string{

@@ -120,8 +120,9 @@ func (n *node) config(id uint64) *raft.Config {
 		ID: id, Storage: n.storage, ElectionTick: ticksOfElection, HeartbeatTick: 1,
 		PreVote: n.settings.IsOn("pre_vote"), CheckQuorum: n.settings.IsOn("check_quorum"), StepDownOnRemoval: true,
 		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.Number("inflight_bytes", 1<<24)),
-		MaxInflightMsgs: int(max(1, n.settings.Number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
-		MaxCommittedSizePerReady: n.settings.Number("apply_bytes", 1<<20), AsyncStorageWrites: n.settings.IsOn("async_storage"),
+		MaxInflightMsgs:           int(max(1, n.settings.Number("inflight_messages", 256))),
+		MaxUncommittedEntriesSize: n.settings.Number("uncommitted_bytes", uncommittedBytesMax),
+		MaxCommittedSizePerReady:  n.settings.Number("apply_bytes", 1<<20), AsyncStorageWrites: n.settings.IsOn("async_storage"),
 		Logger: &raft.DefaultLogger{Logger: log.New(lines, "", 0)},
 	}
 }
@@ -197,8 +198,8 @@ func (n *node) receive(bytes []byte) {
 	check(unmarshal(bytes, received))
 	n.hasHeardPeer = true
 	n.confirmSnapshots(received)
-	isProposal := get(received.Type) == pb.MsgProp
-	if isProposal && !n.clients.admit(received.Entries[0].Data) || !n.admits(received) {
+	hasValue := get(received.Type) == pb.MsgProp && get(received.Entries[0].Type) == pb.EntryNormal
+	if hasValue && !n.clients.admit(received.Entries[0].Data) || !n.admits(received) {
 		return
 	}
 	_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
