@@ -91,7 +91,8 @@ pub fn apply(core: &mut Core, entry: &Entry) {
 }
 
 /// No entry has the first members, so a node that joins without a snapshot takes them before the first change.
-pub fn adopt(core: &mut Core, first: &ConfState) {
+pub fn adopt(core: &mut Core) {
+    let first = core.store().first_members.clone();
     let voters = first.voters.iter().map(|id| (*id, AddNode));
     for (node_id, change_type) in voters.chain(first.learners.iter().map(|id| (*id, AddLearnerNode))) {
         core.apply_conf_change(&ConfChange { node_id, change_type, ..ConfChange::default() }).expect("a new member");
@@ -107,12 +108,15 @@ pub fn is_change(entry: &Entry) -> bool {
     entry.entry_type != EntryType::EntryNormal
 }
 
-/// The voters after a change in the log. The end of a joint configuration has no context, and keeps the new voters.
+/// The voters after a change in the log. A needless change and the end of a joint configuration have no context,
+/// and keep the new voters.
 pub fn after(change: &Entry, store: &Store) -> Voters {
     let meant = |entry: &Entry| serde_json::from_slice(&entry.context).ok();
     meant(change).unwrap_or_else(|| {
         let joint = store.tail().iter().rev().filter(|entry| entry.index < change.index).find_map(meant);
-        let joint = joint.unwrap_or_else(|| Voters::of(store.snapshot.get_metadata().get_conf_state()));
+        let saved = store.snapshot.get_metadata().get_conf_state();
+        let joint =
+            joint.unwrap_or_else(|| Voters::of(if store.snapshot.is_empty() { &store.first_members } else { saved }));
         Voters { outgoing: BTreeSet::new(), ..joint }
     })
 }

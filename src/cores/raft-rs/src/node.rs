@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft::prelude::{ConfState, Config, Entry, Message, RawNode, Snapshot};
+use raft::prelude::{Config, Entry, Message, RawNode, Snapshot};
 use raft::{GetEntriesContext, INVALID_ID, Ready, StateRole};
 use serde_json::{Value, json};
 
@@ -25,7 +25,6 @@ pub struct Node {
     clients: Clients,
     workarounds: Workarounds,
     settings: Settings,
-    first_members: ConfState,
     /// The messages that wait for a sync, by the number of its `Ready`.
     unsynced: BTreeMap<u64, Vec<Message>>,
     /// The leader's snapshots that wait for a sync, by the same number.
@@ -48,8 +47,7 @@ pub struct Node {
 impl Node {
     /// Recovers a node from its files. [`Node::step`] gets the same message next.
     pub fn start(input: &Input, out: &mut Outputs) -> Node {
-        let is_founder = input.voters.contains(&input.node) || input.observers.contains(&input.node);
-        let mut store = Store::new(if is_founder { members::first(input) } else { ConfState::default() });
+        let mut store = Store::new(members::first(input), input.node + 1);
         let journal = Journal::open(input, &mut store, out);
         let config = Config { applied: store.snapshot.get_metadata().index, ..input.settings.config(input.node + 1) };
         let silence = slog::Logger::root(slog::Discard, slog::o!());
@@ -60,7 +58,6 @@ impl Node {
             clients: Clients::default(),
             workarounds: Workarounds::new(input.settings),
             settings: input.settings,
-            first_members: members::first(input),
             unsynced: BTreeMap::new(),
             installing: BTreeMap::new(),
             fetches: Vec::new(),
@@ -173,6 +170,10 @@ impl Node {
         self.workarounds.tick(&mut self.core);
         let random = self.random(!self.ticks);
         calls::stray(&mut self.core, &mut self.workarounds, &self.settings, self.ticks, random);
+        if self.settings.stray_calls {
+            let random = self.random(!self.ticks << 16);
+            calls::needless(&mut self.core, self.ticks, random);
+        }
     }
 
     /// Provides the snapshot and the entries that the store has lacked.
@@ -275,7 +276,7 @@ impl Node {
             self.clients.apply(&entry, out);
             if members::is_change(&entry) {
                 if members::in_force(&self.core).voters.is_empty() {
-                    members::adopt(&mut self.core, &self.first_members);
+                    members::adopt(&mut self.core);
                 }
                 members::apply(&mut self.core, &entry);
                 self.workarounds.step_down_on_removal(&mut self.core);

@@ -11,6 +11,8 @@ pub struct Store {
     pub hard: HardState,
     /// Before the first snapshot it has the index 0, and the first members.
     pub snapshot: Snapshot,
+    /// The members with which the cluster has begun, also at a node that joins later.
+    pub first_members: ConfState,
     /// Never empty. The first entry is compacted: only its index and term count.
     entries: Vec<Entry>,
     /// The entries below this index are not in the cache.
@@ -22,11 +24,21 @@ pub struct Store {
 }
 
 impl Store {
-    pub fn new(members: ConfState) -> Store {
+    pub fn new(first_members: ConfState, id: u64) -> Store {
         let (hard, mut snapshot) = (HardState::default(), Snapshot::default());
-        snapshot.mut_metadata().set_conf_state(members);
+        if first_members.voters.contains(&id) || first_members.learners.contains(&id) {
+            snapshot.mut_metadata().set_conf_state(first_members.clone());
+        }
         let (fetches, wants_snapshot) = Default::default();
-        Store { hard, snapshot, entries: vec![Entry::default()], cache_start: 0, fetches, wants_snapshot }
+        Store {
+            hard,
+            snapshot,
+            first_members,
+            entries: vec![Entry::default()],
+            cache_start: 0,
+            fetches,
+            wants_snapshot,
+        }
     }
 
     /// A snapshot replaces the whole log, unless it is empty. Entries replace the log from their index on.
