@@ -33,7 +33,8 @@ fn openraft_reports_its_findings() {
 #[test]
 fn openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
     let alpha = "openraft:0.10.0-alpha.37";
-    seeds::all(["restored_leader_reuses_log_id", "full_channel_blocks_node"].map(|finding| meets(alpha, finding)));
+    let findings = ["restored_leader_reuses_log_id", "full_channel_blocks_node", "leader_keeps_old_address"];
+    seeds::all(findings.map(|finding| meets(alpha, finding)));
     let cases = [
         (Behaviour::CommitIsShownAfterItsEpoch, "dense_elections"),
         (Behaviour::RemovedLeaderResumes, "dense_disks"),

@@ -11,8 +11,9 @@ pub const SYNC_AFTER_SNAPSHOT: &str = "sync_after_snapshot";
 pub const LARGE_CHANNELS: &str = "large_channels";
 pub const TRANSFER_TO_VOTERS: &str = "transfer_to_voters";
 pub const KEEP_LONE_LEADER: &str = "keep_lone_leader";
-pub const ALL: [&str; 5] =
-    [NO_LEADER_RESTORE, SYNC_AFTER_SNAPSHOT, LARGE_CHANNELS, TRANSFER_TO_VOTERS, KEEP_LONE_LEADER];
+pub const FOLLOW_MOVES: &str = "follow_moves";
+pub const ALL: [&str; 6] =
+    [NO_LEADER_RESTORE, SYNC_AFTER_SNAPSHOT, LARGE_CHANNELS, TRANSFER_TO_VOTERS, KEEP_LONE_LEADER, FOLLOW_MOVES];
 
 /// The value of `enable_leader_restore`.
 ///
@@ -25,7 +26,7 @@ pub fn restores_leader(start: &Start, store: &Store) -> bool {
     // The other nodes may lack the last change.
     let mut memberships = store.memberships().take(2);
     let (is_open, finding, harm) = if cfg!(alpha) {
-        let has_replicas = memberships.any(|membership| membership.nodes().any(|(other, ())| *other != node));
+        let has_replicas = memberships.any(|membership| membership.nodes().any(|(other, _)| *other != node));
         (
             has_replicas,
             "restored_leader_reuses_log_id",
@@ -75,6 +76,12 @@ pub fn skips_transfer(raft: &Raft) -> bool {
         cures::report(KEEP_LONE_LEADER, "lone_voter_stays_in_transfer", text);
     }
     is_alone
+}
+
+/// Reports a call that reaches a member only because the network looks up its address anew.
+pub fn report_old_address(store: &Store, member: NodeId) {
+    let text = format!("node {} would call node {member} at an old address", store.node);
+    cures::report(FOLLOW_MOVES, "leader_keeps_old_address", text);
 }
 
 /// The size of openraft's channels. `None` stands for its defaults.

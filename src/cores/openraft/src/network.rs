@@ -15,9 +15,10 @@ use openraft::{AnyError, LogIdOptionExt, RaftNetworkFactory, RaftNetworkV2};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::addresses::Route;
 use crate::node::Node;
 use crate::store::{SavedSnapshot, SharedStore};
-use crate::types::{Snapshot, Types, Vote, epoch, last_epoch};
+use crate::types::{Address, Snapshot, Types, Vote, epoch, last_epoch};
 use crate::{append, cures};
 
 #[derive(Serialize, Deserialize)]
@@ -102,18 +103,20 @@ pub struct Network {
     pub store: SharedStore,
     pub is_pipelined: bool,
     pub transfers_only_to_voters: bool,
+    pub follows_moves: bool,
 }
 
 impl RaftNetworkFactory<Types> for Network {
     type Network = Peer;
 
-    async fn new_client(&mut self, node: NodeId, (): &()) -> Peer {
-        Peer { node, network: self.clone() }
+    async fn new_client(&mut self, node: NodeId, address: &Address) -> Peer {
+        Peer { node, route: Route::new(node, *address), network: self.clone() }
     }
 }
 
 pub struct Peer {
     node: NodeId,
+    route: Route,
     network: Network,
 }
 
@@ -140,6 +143,9 @@ impl Peer {
     }
 
     async fn call<R: DeserializeOwned>(&self, request: Request, option: RPCOption) -> Result<R, Unreachable<Types>> {
+        if !self.route.is_open(&self.network) {
+            return Err(Unreachable::new(&AnyError::error("the node has left this address")));
+        }
         let response = request.call(self.node, option.hard_ttl()).await;
         response.ok_or_else(|| Unreachable::new(&AnyError::error("the call has timed out")))
     }

@@ -1,6 +1,6 @@
 //! The application around one `Raft`: it serves clients and the operator, and does what openraft leaves to it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -17,8 +17,8 @@ use crate::network::{Network, Request};
 use crate::state_machine::StateMachine;
 use crate::store::SharedStore;
 use crate::stray_calls::StrayCalls;
-use crate::types::{LogId, Membership, Raft, StoredMembership, Types, members};
-use crate::{cures, settings};
+use crate::types::{FIRST_ADDRESS, LogId, Membership, Raft, StoredMembership, Types, members};
+use crate::{cures, needless_changes, settings};
 
 #[derive(Clone)]
 pub struct Node {
@@ -58,6 +58,7 @@ impl Core for Node {
         let network = Network {
             store: store.clone(),
             is_pipelined: start.is_on("pipeline"),
+            follows_moves: start.is_on(cures::FOLLOW_MOVES),
             transfers_only_to_voters: start.is_on(cures::TRANSFER_TO_VOTERS),
         };
         let config = settings::config(&start, &store.lock());
@@ -66,14 +67,16 @@ impl Core for Node {
         store.lock().on_started(&raft);
         let (election_timeout, takes_snapshots) = (start.election_timeout(), start.is_on("snapshots"));
         let keeps_lone_leader = start.is_on(cures::KEEP_LONE_LEADER);
-        let stray_calls = StrayCalls { raft: raft.clone(), election_timeout, takes_snapshots, keeps_lone_leader };
+        let promises_handover = start.is_on("best_successor");
+        let stray_calls =
+            StrayCalls { raft: raft.clone(), election_timeout, takes_snapshots, keeps_lone_leader, promises_handover };
         let mut node = Self {
             id: start.node,
             syncs_after_snapshot: start.is_on(cures::SYNC_AFTER_SNAPSHOT),
             raft,
             store,
             election_timeout,
-            careless_resignation: (!start.is_on("best_successor")).then(|| stray_calls.clone()),
+            careless_resignation: (!promises_handover).then(|| stray_calls.clone()),
             stray_caller: None,
             read_option: settings::read_option(&start),
             restored_up_to,
@@ -93,6 +96,7 @@ impl Core for Node {
     }
 
     async fn append(&self, value: Bytes) -> Result<u64, Failure> {
+        self.may_change_needlessly();
         match self.raft.client_write(value).await {
             Ok(response) => Ok(response.log_id.index),
             Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_))) => Err(Failure::Refused),
@@ -101,6 +105,7 @@ impl Core for Node {
     }
 
     async fn read(&self) -> Result<(), Failure> {
+        self.may_change_needlessly();
         let index = match self.raft.current_leader().await {
             Some(leader) if leader != self.id => Request::ReadIndex.call(leader, self.election_timeout).await.flatten(),
             _ => return self.read_index().await.map(drop).ok_or(Failure::Refused),
@@ -116,7 +121,7 @@ impl Core for Node {
 
     async fn add_member(&self, member: NodeId) -> Result<(), Failure> {
         self.changeable()?;
-        self.raft.add_learner(member, (), WAIT_FOR_LEARNER).await.map(drop).or(Err(Failure::Unknown))
+        self.raft.add_learner(member, FIRST_ADDRESS, WAIT_FOR_LEARNER).await.map(drop).or(Err(Failure::Unknown))
     }
 
     async fn remove_member(&self, member: NodeId) -> Result<(), Failure> {
@@ -165,6 +170,13 @@ impl Node {
         (Some(read) >= self.restored_up_to).then_some(read.index)
     }
 
+    /// Follows the requests of clients, so that the cluster becomes idle with them.
+    fn may_change_needlessly(&self) {
+        if self.stray_caller.is_some() && fastrand::u8(..NEEDLESS_ONE_IN) == 0 {
+            tasks::spawn(needless_changes::make_one(self.raft.clone(), self.election_timeout));
+        }
+    }
+
     /// Completes changes of voters while openraft runs, and crashes the node if openraft stops with an error.
     async fn supervise(self) {
         let mut server = self.raft.server_metrics();
@@ -198,7 +210,7 @@ impl Node {
         let members = members(state.membership_config.membership());
         if !members.outgoing.is_empty() {
             let _ = self.change(&state.membership_config, members.voters).await;
-        } else if !members.voters.contains(&self.id) && state.membership_config.nodes().any(|(id, ())| *id == self.id) {
+        } else if !members.voters.contains(&self.id) && state.membership_config.nodes().any(|(id, _)| *id == self.id) {
             self.hand_over().await;
         }
     }
@@ -215,7 +227,7 @@ impl Node {
             let appended = self.raft.append_membership(joint, EntryPayload::Blank, unchanged_since(last)).await;
             last = Some(appended.or(Err(Failure::Unknown))?.log_id);
         }
-        let nodes = ChangeMembers::AddNodes(voters.iter().map(|voter| (*voter, ())).collect());
+        let nodes = ChangeMembers::AddNodes(voters.iter().map(|voter| (*voter, FIRST_ADDRESS)).collect());
         let change = ChangeMembers::Batch(vec![nodes, ChangeMembers::ReplaceAllVoters(voters)]);
         // The call may write two entries, and the first may survive an error.
         let changed = self.raft.change_membership_if(change, KEEP_AS_LEARNERS, unchanged_since(last)).await;
@@ -258,13 +270,17 @@ fn skipped_joint(from: &Membership, new: &BTreeSet<NodeId>) -> Option<Membership
     let [old] = &from.get_joint_config()[..] else { return None };
     let majority = |voters: &BTreeSet<NodeId>| voters.len() / 2 + 1;
     let is_skipped = !cfg!(alpha) && majority(old) + majority(new) > old.union(new).count();
-    (is_skipped && old.symmetric_difference(new).count() > 1)
-        .then(|| Membership::new_with_defaults(vec![old.clone(), new.clone()], from.nodes().map(|(node, ())| *node)))
+    (is_skipped && old.symmetric_difference(new).count() > 1).then(|| {
+        let mut nodes = BTreeMap::from_iter(new.iter().map(|voter| (*voter, FIRST_ADDRESS)));
+        nodes.extend(from.nodes().map(|(node, address)| (*node, *address)));
+        Membership::new(vec![old.clone(), new.clone()], nodes).expect("each voter has an address")
+    })
 }
 
-fn unchanged_since(last_membership_log_id: Option<LogId>) -> [Precondition<Types>; 1] {
+pub fn unchanged_since(last_membership_log_id: Option<LogId>) -> [Precondition<Types>; 1] {
     [Precondition::LastMembershipLogId { last_membership_log_id }]
 }
 
-const KEEP_AS_LEARNERS: bool = true;
+pub const KEEP_AS_LEARNERS: bool = true;
+const NEEDLESS_ONE_IN: u8 = 16;
 const WAIT_FOR_LEARNER: bool = false;

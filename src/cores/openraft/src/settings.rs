@@ -24,7 +24,7 @@
 //! | `keep_backoff` | `reset_backoff_on_transfer_leader` is off. |
 //! | `quick_step_down` | `removed_leader_step_down` has no delay. |
 //! | `late_storage` | Reads of the log, the state machine and callbacks of flushes may be late, and callbacks overtake each other. |
-//! | `stray_calls` | Each node makes [calls at random](crate::stray_calls), in any role. |
+//! | `stray_calls` | Each node makes [calls at random](crate::stray_calls), in any role, and [changes addresses](crate::needless_changes). |
 //! | `best_successor` | `resign` hands over to the voter with the longest log. Otherwise it first tries a transfer to any node, a campaign of any node, or a pause of heartbeats. |
 
 use kit::{Extensions, Fact, Feature, Hello, Limit, Setting, Start};

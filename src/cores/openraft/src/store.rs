@@ -20,7 +20,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::cures;
 use crate::stray_calls::up_to;
-use crate::types::{Entry, LeaderId, LogId, Membership, Raft, SnapshotMeta, Types, Vote, describe, epoch, members};
+use crate::types::{
+    Address, Entry, LeaderId, LogId, Membership, Raft, SnapshotMeta, Types, Vote, describe, epoch, members,
+};
 
 #[derive(Clone)]
 pub struct SharedStore(Arc<Mutex<Store>>);
@@ -192,6 +194,13 @@ impl Store {
     pub fn memberships(&self) -> impl Iterator<Item = &Membership> {
         let in_log = self.log.memberships.range(self.snapshot_end()..).rev().map(|(_, membership)| membership);
         in_log.chain(self.snapshot.iter().map(|snapshot| snapshot.meta.last_membership.membership()))
+    }
+
+    /// The address of a member, if the effective and the committed membership agree on it.
+    pub fn settled_address(&self, member: NodeId) -> Option<Address> {
+        let server = self.metrics.as_ref()?.server.borrow_watched();
+        let address = server.membership_config.membership().get_node(&member)?;
+        (server.committed_membership_config.membership().get_node(&member) == Some(address)).then_some(*address)
     }
 
     /// openraft's effective membership. The stored one counts only while the metrics are behind the store, or ahead of it.

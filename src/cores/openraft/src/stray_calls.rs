@@ -2,7 +2,7 @@
 //!
 //! The judge expects a leader to stay unless a fault removes it. So the calls that depose one are made only on `resign`.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kit::NodeId;
@@ -14,7 +14,8 @@ use tokio::time::sleep;
 
 use crate::cures;
 use crate::network::Request;
-use crate::types::{Raft, Types};
+use crate::open_calls::must_return;
+use crate::types::{FIRST_ADDRESS, Raft, Types};
 
 #[derive(Clone)]
 pub struct StrayCalls {
@@ -22,6 +23,8 @@ pub struct StrayCalls {
     pub election_timeout: Duration,
     pub takes_snapshots: bool,
     pub keeps_lone_leader: bool,
+    /// Whether the judge expects the successor of a handover to win the next term.
+    pub promises_handover: bool,
 }
 
 impl StrayCalls {
@@ -29,7 +32,11 @@ impl StrayCalls {
     pub async fn call_regularly(self) {
         while self.raft.metrics().borrow_watched().running_state.is_ok() {
             sleep(up_to(self.election_timeout)).await;
-            kit::tasks::spawn(self.clone().call());
+            let (calls, kind) = (self.clone(), fastrand::u8(..18));
+            kit::tasks::spawn(async move {
+                let name = format!("the call {kind} of stray_calls.rs");
+                must_return(&calls.raft, calls.election_timeout, &name, calls.call(kind)).await
+            });
         }
     }
 
@@ -45,13 +52,14 @@ impl StrayCalls {
         }
     }
 
-    async fn call(self) -> Result<(), Fatal<Types>> {
+    async fn call(&self, kind: u8) -> Result<(), Fatal<Types>> {
         let (raft, trigger, moment) = (&self.raft, self.raft.trigger(), self.election_timeout / 20);
         let (node, metrics) = (*raft.node_id(), raft.metrics().borrow_watched().clone());
         let follows = !raft.is_leader();
-        match fastrand::u8(..18) {
+        match kind {
             // A leader ignores this call. Another node disturbs no leader if it asks for pre-votes.
-            0 => trigger.elect(follows || fastrand::bool()).await?,
+            // During a handover the voters grant them, and the campaign would cost a further term.
+            0 if !(follows && self.promises_handover) => trigger.elect(follows || fastrand::bool()).await?,
             1 => trigger.heartbeat().await?,
             #[cfg(not(alpha))]
             2 => trigger.tick().await?,
@@ -62,10 +70,11 @@ impl StrayCalls {
             7 => trigger.refresh_server_state(None, None).await?,
             8 if follows => self.transfer().await,
             // On a leader, a change of members would write an entry, and the cluster would never be idle.
-            9 if follows => _ = raft.add_learner(node, (), fastrand::bool()).await,
+            // Leaders make them in `needless_changes`.
+            9 if follows => _ = raft.add_learner(node, FIRST_ADDRESS, fastrand::bool()).await,
             10 if follows => _ = raft.change_membership(ChangeMembers::RemoveNodes([].into()), fastrand::bool()).await,
             // An uninitialised node would found a second cluster.
-            11 if raft.is_initialized().await? => _ = raft.initialize(BTreeSet::from([node])).await,
+            11 if raft.is_initialized().await? => _ = raft.initialize(BTreeMap::from([(node, FIRST_ADDRESS)])).await,
             12 => _ = raft.wait_for_recovery(Some(self.election_timeout)).await,
             13 => _ = raft.get_snapshot().await,
             14 => _ = raft.ensure_linearizable(ReadPolicy::ReadIndex).await,

@@ -8,12 +8,14 @@ use openraft::type_config::alias;
 use crate::runtime::SeededTokio;
 use crate::state_machine::StateMachine;
 
-openraft::declare_raft_types!(pub Types: D = Bytes, R = (), Node = (), AsyncRuntime = SeededTokio);
+openraft::declare_raft_types!(pub Types: D = Bytes, R = (), Node = Address, AsyncRuntime = SeededTokio);
 
+/// The number of a member's moves. See [`crate::addresses`].
+pub type Address = u64;
 pub type Entry = alias::EntryOf<Types>;
 pub type LeaderId = alias::LeaderIdOf<Types>;
 pub type LogId = alias::LogIdOf<Types>;
-pub type Membership = openraft::Membership<NodeId, ()>;
+pub type Membership = openraft::Membership<NodeId, Address>;
 pub type Raft = openraft::Raft<Types, StateMachine>;
 pub type Snapshot = alias::SnapshotOf<Types, machine::Snapshot>;
 pub type SnapshotMeta = alias::SnapshotMetaOf<Types>;
@@ -43,5 +45,7 @@ pub fn members(membership: &Membership) -> Members {
     let mut sets = membership.get_joint_config().iter().rev().cloned();
     Members { voters: sets.next().unwrap_or_default(), outgoing: sets.next().unwrap_or_default() }
 }
+
+pub const FIRST_ADDRESS: Address = 0;
 
 const EPOCHS_PER_TERM: u64 = 100;
