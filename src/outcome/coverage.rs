@@ -23,8 +23,10 @@ pub(crate) struct Coverage {
     pub total: u64,
     /// The sizes by source file.
     pub files: Vec<File>,
-    /// The functions that no run entered, largest first.
+    /// The functions that no run entered, largest first. Those that print or parse text come last.
     pub never_entered: Vec<Function>,
+    /// The stretches of code that no run reached in functions that ran, in the same order.
+    pub unreached_branches: Vec<Function>,
     /// The files that count as test helpers or generated code.
     pub left_out: Vec<String>,
     /// The files of `--core-patch`.
@@ -48,10 +50,10 @@ pub(crate) struct File {
     pub total: u64,
 }
 
-/// A function, with the line at which it begins.
+/// A function or a branch of it, with the line at which it begins.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Function {
-    /// The name.
+    /// The name of the function.
     pub name: String,
     /// The path of the source file.
     pub file: String,
@@ -59,6 +61,8 @@ pub(crate) struct Function {
     pub line: usize,
     /// The size, in the unit of the coverage.
     pub size: u64,
+    /// Whether the name says that the function prints or parses text.
+    pub is_about_text: bool,
 }
 
 /// The numbers of the changed lines of a file. A removal counts as a change of a line beside it.

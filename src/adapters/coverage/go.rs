@@ -7,16 +7,16 @@ use std::process::Command;
 
 use crate::adapters::build::tool;
 use crate::adapters::coverage::PAGE;
+use crate::adapters::coverage::functions::{Counted, Piece, size_of};
 use crate::adapters::coverage::selection::Selection;
-use crate::outcome::coverage::{Coverage, File, Function};
-use crate::sort::{IntoMap, map_of};
+use crate::outcome::coverage::{Coverage, File};
+use crate::sort::{IntoMap, Sort, map_of};
 
 /// A source file in the counters.
-struct Counted<'a> {
+struct Source<'a> {
     module: &'a str,
     package: &'a str,
-    /// Each with the number of its reached statements.
-    functions: Vec<(Function, u64)>,
+    functions: Vec<Counted>,
 }
 
 /// Go looks for the sources from the folder `project`.
@@ -43,16 +43,17 @@ pub(super) fn report(
     }
     let sources = sources(project, &Vec::from_iter(files.keys().copied()));
     let mut coverage = Coverage { unit: "statement", ..Coverage::default() };
-    for (file, Counted { module, functions, .. }) in files {
+    for (file, Source { module, functions, .. }) in files {
         if selection.is_helper(file.trim_start_matches(module)) || sources.get(file).is_some_and(|it| is_generated(it))
         {
             coverage.left_out.push(file.to_owned());
             continue;
         }
-        let (reached, total) = functions.iter().fold((0, 0), |sum, (it, reached)| (sum.0 + reached, sum.1 + it.size));
+        let pieces = || functions.iter().flat_map(|function| &function.pieces);
+        let (reached, total) = (size_of(pieces().filter(|piece| piece.is_reached)), size_of(pieces()));
         coverage.files.push(File { file: file.to_owned(), reached, total });
-        let missed = functions.into_iter().filter(|(function, reached)| *reached == 0 && function.size > 0);
-        coverage.never_entered.extend(missed.map(|(function, _)| function));
+        coverage.never_entered.extend(functions.iter().filter_map(Counted::never_entered));
+        coverage.unreached_branches.extend(functions.iter().flat_map(Counted::unreached_branches));
     }
     selection.check(coverage.files.iter().map(|it| &it.file))?;
     go(&["covdata", "textfmt", "-i", &inputs, "-o", PROFILE])?;
@@ -72,7 +73,7 @@ pub(super) fn report(
 }
 
 /// By import path and file name. A block of statements is a line such as `0: L7:C2 -- L9:C3 NS=2 = 1`.
-fn parse(dump: &str) -> Option<BTreeMap<&str, Counted<'_>>> {
+fn parse(dump: &str) -> Option<BTreeMap<&str, Source<'_>>> {
     let (mut files, [mut module, mut package, mut name, mut file]) = (BTreeMap::new(), [""; 4]);
     for (key, value) in dump.lines().filter_map(|line| line.split_once(": ")) {
         match (key, value.split_once(" NS=")) {
@@ -82,18 +83,21 @@ fn parse(dump: &str) -> Option<BTreeMap<&str, Counted<'_>>> {
             ("Srcfile", _) => file = value,
             (block, Some((place, numbers))) => {
                 let functions =
-                    &mut files.entry(file).or_insert(Counted { module, package, functions: Vec::new() }).functions;
+                    &mut files.entry(file).or_insert(Source { module, package, functions: Vec::new() }).functions;
+                let line = place.strip_prefix('L')?.split(':').next()?.parse().ok()?;
                 if block == "0" {
-                    let line = place.strip_prefix('L')?.split(':').next()?.parse().ok()?;
-                    functions.push((Function { name: name.to_owned(), file: file.to_owned(), line, size: 0 }, 0));
+                    functions.push(Counted::new(name, (file, line)));
                 }
-                let ((function, reached), (statements, count)) = (functions.last_mut()?, numbers.split_once(" = ")?);
-                let statements: u64 = statements.parse().ok()?;
-                function.size += statements;
-                *reached += if count == "0" { 0 } else { statements };
+                let (statements, count) = numbers.split_once(" = ")?;
+                let piece = Piece { line, size: statements.parse().ok()?, is_reached: count != "0" };
+                functions.last_mut()?.pieces.push(piece);
             }
             _ => {}
         }
+    }
+    // Go lists the blocks of a function before the blocks inside them.
+    for function in files.values_mut().flat_map(|file| &mut file.functions) {
+        function.pieces.sort_stable_by_key(|piece| piece.line);
     }
     Some(files).filter(|files| !files.is_empty())
 }

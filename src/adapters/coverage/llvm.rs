@@ -8,8 +8,9 @@ use std::process::Command;
 
 use crate::adapters::build::tool;
 use crate::adapters::coverage::PAGE;
+use crate::adapters::coverage::functions::{Counted, Piece};
 use crate::adapters::coverage::selection::Selection;
-use crate::outcome::coverage::{Coverage, File, Function};
+use crate::outcome::coverage::{Coverage, File};
 
 /// The two programs. They read only the counters of their own version of LLVM.
 pub(super) struct Llvm {
@@ -67,7 +68,9 @@ impl Llvm {
                 continue;
             }
             let lines = lines_of(record);
-            coverage.never_entered.extend(never_entered(&file, &lines, &source));
+            let functions = functions_of(&file, &lines, &source);
+            coverage.never_entered.extend(functions.iter().filter_map(Counted::never_entered));
+            coverage.unreached_branches.extend(functions.iter().flat_map(Counted::unreached_branches));
             let reached = lines.iter().filter(|(_, is_reached)| *is_reached).count() as u64;
             coverage.files.push(File { file, reached, total: lines.len() as u64 });
             sources.push(path);
@@ -101,23 +104,22 @@ fn lines_of(record: &str) -> Vec<(usize, bool)> {
 }
 
 /// LLVM has a function for each closure, async body and instance of a generic. So the source says which `fn` has a line.
-fn never_entered(file: &str, lines: &[(usize, bool)], source: &str) -> Vec<Function> {
+fn functions_of(file: &str, lines: &[(usize, bool)], source: &str) -> Vec<Counted> {
     let indent = |text: &str| text.len() - text.trim_start().len();
     let source = Vec::from_iter(source.lines());
     let heads = (1..).zip(&source).filter_map(|(line, text)| Some((line, indent(text), declared_name(text)?)));
-    let (heads, mut functions) = (Vec::from_iter(heads), BTreeMap::<_, (u64, bool)>::new());
+    let (heads, mut functions) = (Vec::from_iter(heads), BTreeMap::new());
     for &(line, is_reached) in lines {
         let text = source.get(line.saturating_sub(1)).copied().unwrap_or_default();
         let is_frame = text.trim_start().starts_with([')', '{', '}']) || text.trim_start().starts_with("where");
         let depth = indent(text) + usize::from(is_frame);
         if let Some(head) = heads.iter().rfind(|(first, outer, _)| *first == line || (*first < line && *outer < depth))
         {
-            let (size, is_entered) = functions.entry(*head).or_default();
-            (*size, *is_entered) = (*size + 1, *is_entered || is_reached);
+            let function = functions.entry(head.0).or_insert_with(|| Counted::new(head.2, (file, head.0)));
+            function.pieces.push(Piece { line, size: 1, is_reached });
         }
     }
-    let missed = functions.into_iter().filter(|(_, (_, is_entered))| !is_entered);
-    missed.map(|((line, _, name), (size, _))| Function { name: name.into(), file: file.into(), line, size }).collect()
+    functions.into_values().collect()
 }
 
 fn declared_name(line: &str) -> Option<&str> {
@@ -145,7 +147,9 @@ mod tests {
     fn a_line_counts_for_the_innermost_function_around_it() {
         let source = "pub async fn outer() {\n    fn inner<T>() {\n        a();\n    }\n    // fn no()\n    b();\n}\nfn last() {}\n";
         let lines = lines_of("SF:a.rs\nDA:1,7\nDA:2,0\nDA:3,0\nDA:4,0\nDA:6,7\nDA:7,0\nDA:8,0\nLF:7\n");
-        let found = never_entered("a.rs", &lines, source);
+        let functions = functions_of("a.rs", &lines, source);
+        assert_eq!(functions[0].unreached_branches(), [functions[0].gap(7, 1)]);
+        let found = Vec::from_iter(functions.iter().filter_map(Counted::never_entered));
         let found = Vec::from_iter(found.iter().map(|it| (it.name.as_str(), it.line, it.size)));
         assert_eq!(found, [("inner", 2, 3), ("last", 8, 1)]);
     }

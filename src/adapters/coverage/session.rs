@@ -4,7 +4,6 @@
 //! must have them already. Each process writes its counters to a temporary folder of its own when its input ends.
 #![expect(clippy::disallowed_types, reason = "all threads start their processes with one setting")]
 
-use std::cmp::Reverse;
 use std::fs;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
@@ -18,7 +17,7 @@ use crate::adapters::build::library::{self, Counters};
 use crate::adapters::build::tool;
 use crate::adapters::coverage::llvm::Llvm;
 use crate::adapters::coverage::selection::Selection;
-use crate::adapters::coverage::{PAGE, go, jacoco, llvm};
+use crate::adapters::coverage::{PAGE, functions, go, jacoco, llvm};
 use crate::adapters::name::{self, CoreName};
 use crate::adapters::processes::pool;
 use crate::adapters::shipped::Adapter;
@@ -176,7 +175,11 @@ impl Core {
 
     /// For each process, the files whose names begin so. LLVM and JaCoCo create theirs empty, at the start.
     fn counters(&self, beginning: &str) -> Vec<Vec<PathBuf>> {
-        let entries = |folder: PathBuf| fs::read_dir(folder).into_iter().flatten().flatten();
+        let entries = |folder: PathBuf| {
+            let mut entries = Vec::from_iter(fs::read_dir(folder).into_iter().flatten().flatten());
+            entries.sort_stable_by_key(fs::DirEntry::path);
+            entries.into_iter()
+        };
         let is_written = |file: &fs::DirEntry| {
             file.file_name().as_bytes().starts_with(beginning.as_bytes())
                 && file.metadata().is_ok_and(|it| it.len() > 0)
@@ -188,7 +191,8 @@ impl Core {
 
 /// A tool's report with its sums, and with the paths of the tool's files.
 pub(in crate::adapters) fn summed(core: &str, mut coverage: Coverage, profile: &Path) -> Coverage {
-    coverage.never_entered.sort_stable_by_key(|function| Reverse(function.size));
+    functions::sort(&mut coverage.never_entered);
+    functions::sort(&mut coverage.unreached_branches);
     Coverage {
         core: core.to_owned(),
         reached: coverage.files.iter().map(|file| file.reached).sum(),

@@ -89,8 +89,10 @@ pub(crate) fn write_summary(coverage: &mut Coverage, folder: &Path) -> Result<()
 pub(crate) fn brief(coverage: &Coverage) -> Vec<String> {
     let summary = Path::new(&coverage.profile).with_file_name(SUMMARY);
     let mut lines = lines(coverage, FUNCTIONS_SHOWN);
-    lines
-        .extend([format!("  all files and functions: {}", summary.display()), format!("  data: {}", coverage.profile)]);
+    lines.extend([
+        format!("  all files, functions and branches: {}", summary.display()),
+        format!("  data: {}", coverage.profile),
+    ]);
     lines.extend(coverage.page.iter().map(|page| format!("  source lines: {page}")));
     lines
 }
@@ -106,7 +108,7 @@ fn whole(coverage: &Coverage) -> String {
 }
 
 fn lines(coverage: &Coverage, functions_max: usize) -> Vec<String> {
-    let Coverage { core, unit, reached, total, never_entered, .. } = coverage;
+    let Coverage { core, unit, reached, total, never_entered, unreached_branches, .. } = coverage;
     let share = 100.0 * *reached as f64 / (*total).max(1) as f64;
     let mut lines = vec![format!("coverage of {core}: {share:.1}%, {reached} of {}", counted(*total, unit))];
     if coverage.lost_processes > 0 {
@@ -115,10 +117,24 @@ fn lines(coverage: &Coverage, functions_max: usize) -> Vec<String> {
     if !never_entered.is_empty() {
         lines.push(format!("  no run entered {}; the largest, in {unit}s:", counted(never_entered.len(), "function")));
     }
-    let row = |Function { name, file, line, size }: &Function| format!("{size:>7}  {name}  {file}:{line}");
-    lines.extend(never_entered.iter().take(functions_max).map(row));
+    lines.extend(rows(never_entered, functions_max));
+    if !unreached_branches.is_empty() {
+        let size = counted(unreached_branches.iter().map(|branch| branch.size).sum::<u64>(), unit);
+        lines.push(format!("  no run reached {size} of functions that ran; the largest branches:"));
+    }
+    lines.extend(rows(unreached_branches, functions_max));
     lines.extend(coverage.patch.iter().flat_map(patch_lines));
     lines
+}
+
+/// Functions that print or parse text come last, under a heading of their own.
+fn rows(gaps: &[Function], count_max: usize) -> Vec<String> {
+    let row = |Function { name, file, line, size, .. }: &Function| format!("{size:>7}  {name}  {file}:{line}");
+    let mut rows = Vec::from_iter(gaps.iter().take(count_max).map(row));
+    if let Some(first) = gaps.iter().take(count_max).position(|gap| gap.is_about_text) {
+        rows.insert(first, "    in functions that print or parse text:".to_owned());
+    }
+    rows
 }
 
 fn patch_lines(patched: &PatchedFile) -> Vec<String> {
@@ -157,6 +173,26 @@ const OWN_NODE: &str = "--coverage needs --core, because kraftbed's own node is 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_summary_names_unreached_branches_and_sets_text_apart() {
+        let gap = |name: &str, size| Function {
+            name: name.to_owned(),
+            file: "a.go".to_owned(),
+            line: 7,
+            size,
+            is_about_text: name == "String",
+        };
+        let unreached_branches = vec![gap("install", 3), gap("String", 9)];
+        let text = whole(&Coverage { unit: "statement", unreached_branches, ..Coverage::default() });
+        let expected = [
+            "  no run reached 12 statements of functions that ran; the largest branches:",
+            "      3  install  a.go:7",
+            "    in functions that print or parse text:",
+            "      9  String  a.go:7",
+        ];
+        assert!(text.contains(&expected.join("\n")), "{text}");
+    }
 
     #[test]
     fn the_reports_of_another_tool_stay_and_those_of_a_sweep_go() {

@@ -118,6 +118,8 @@ fn the_profile_of_etcd_has_its_raft_code_and_the_totals_of_the_summary() {
     let coverage = measure(&folder, "etcd");
     let missed = column(&coverage["never_entered"], "name");
     assert!(missed.contains(&"ConfChangesFromString") && !missed.contains(&"raft.becomeLeader"), "{missed:?}");
+    assert!(column(&coverage["unreached_branches"], "name").contains(&"stepLeader"));
+    assert!(!missed[..10].iter().any(|name| name.contains("String") || name.contains("Describe")), "{missed:?}");
     let (mut reached, mut total) = (0, 0);
     for block in profile(&folder, &coverage).lines().skip(1) {
         assert!(block.starts_with("go.etcd.io/raft/") && !block.contains(".pb.go"), "{block}");
