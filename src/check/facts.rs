@@ -64,6 +64,11 @@ impl Details {
         }
     }
 
+    /// The core's text, if the violation is a panic or an endless loop that the core has reported.
+    pub(crate) fn crash(&self) -> Option<&str> {
+        self.facts.get(if self.kind == "task_spins" { "place" } else { "panic" })?.text()
+    }
+
     /// The signature of a failure that is no crash.
     pub(crate) fn signature_by_check(&self, property: &str) -> String {
         let check = CHECKS.iter().find_map(|name| self.facts.get(name)?.text());

@@ -106,7 +106,7 @@ pub use registry::all;
 pub(crate) use allowances::Allowances;
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use evidence::Evidence;
-pub(crate) use facts::crash::{without_closures, without_values};
+pub(crate) use facts::crash::{CauseOfEnd, without_closures, without_values};
 pub(crate) use facts::{ORIGIN, before_numbers};
 pub(crate) use judge::{Judge, Options};
 pub(crate) use node_voters::WrittenVoters;

@@ -20,6 +20,7 @@ use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::scenario::fault::Fault;
 use crate::sort::IntoMap;
 use crate::text::plain::counted;
+use crate::text::stack;
 use crate::trace::{Event, EventKind, Place, timeline, words};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
@@ -100,7 +101,7 @@ fn tell(finding: &mut Finding, Story { moments, remedy, .. }: Story) {
 }
 
 fn sentence(summary: &Summary, operations: usize) -> String {
-    match (&summary.message, summary.at) {
+    match (summary.message.as_deref().map(stack::headline), summary.at) {
         (Some(message), _) if summary.verdict == "undecided" => format!("It is not decided: {message}."),
         (Some(message), Some(at)) => format!("At {at}: {message}."),
         (Some(message), None) => format!("{message}."),

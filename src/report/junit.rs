@@ -18,6 +18,7 @@ use crate::report::schema::baseline::RisenFinding;
 use crate::report::schema::sweep::KnownViolation;
 use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::scenario::drawn::Expect;
+use crate::text::stack;
 
 /// The cases of one scenario.
 #[derive(Clone, Debug, Default)]
@@ -111,11 +112,15 @@ impl Problem {
     ) -> Problem {
         let kind = property.unwrap_or("undecided");
         let rule = details.map_or(String::new(), |details| kinds::rule_line(kind, Some(details)));
-        let mut text = format!("{kind}: {message}\n{rule}replay: {replay}\n");
+        // The causes begin with the stack of a crash.
+        let headline = stack::headline(message);
+        let told =
+            stack::in_lines(message).filter(|_| causes.is_empty()).map_or(headline.clone(), |it| it.join("\n  "));
+        let mut text = format!("{kind}: {told}\n{rule}replay: {replay}\n");
         if !causes.is_empty() {
             write!(text, "\n{causes}").expect("invariant: writing to a string succeeds");
         }
-        Problem { is_error: property.is_none(), kind: kind.to_owned(), message: message.to_owned(), text }
+        Problem { is_error: property.is_none(), kind: kind.to_owned(), message: headline, text }
     }
 
     /// A seed that came out differently the second time.

@@ -12,6 +12,8 @@ use std::time::Duration;
 use textwrap::core::{Word, display_width};
 use textwrap::{Options, WordSeparator, WordSplitter};
 
+use crate::text::stack;
+
 /// A text in one line: line feeds and tabs are escaped, too.
 pub fn line(text: impl Display) -> String {
     escaped(text, Breaks::Escaped)
@@ -22,11 +24,13 @@ pub fn lines(text: impl Display) -> String {
     escaped(text, Breaks::Kept)
 }
 
-/// A text in one line, unless it has a stack trace of Java. Then its further lines are indented.
+/// A text in one line, unless it has a stack trace of Java or reports a crash. Then its further lines are indented.
 pub(crate) fn with_stacks(text: &str) -> String {
     match text.contains(STACK_FRAME) {
         true => Vec::from_iter(text.replace("\n\t", "\n    ").lines().map(line)).join("\n    "),
-        false => line(text),
+        false => {
+            stack::in_lines(text).map_or(line(text), |lines| Vec::from_iter(lines.iter().map(line)).join("\n    "))
+        }
     }
 }
 
@@ -68,9 +72,12 @@ pub(crate) fn rounded(duration: Duration) -> Duration {
 }
 
 /// Breaks each line that is wider than [`COLUMNS`]. Its further parts are indented by [`HANGING`] more than itself, so
-/// none of them looks like the beginning of a line.
+/// none of them looks like the beginning of a line. A frame of a stack stays whole, so that an editor can open its place.
 pub(crate) fn folded(text: &str) -> String {
-    let fold = |line: &str| folded_at(line, line.len() - line.trim_start_matches(' ').len() + HANGING);
+    let fold = |line: &str| match stack::is_frame(line) {
+        true => line.to_owned(),
+        false => folded_at(line, line.len() - line.trim_start_matches(' ').len() + HANGING),
+    };
     Vec::from_iter(text.split('\n').map(fold)).join("\n")
 }
 
@@ -104,7 +111,7 @@ fn words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     Box::new(parts.into_iter())
 }
 
-/// The widest line that the simulator's commands print, except for a command to paste.
+/// The widest line that the simulator's commands print, except for a command to paste and a frame of a stack.
 pub(crate) const COLUMNS: usize = 120;
 
 pub(crate) const HANGING: usize = 4;
@@ -225,6 +232,12 @@ mod tests {
         let (wide, too_wide) = ("w".repeat(112), "w".repeat(130));
         assert_eq!(folded(&format!("  {wide} (at 5s) a-b")), format!("  {wide}\n      (at 5s) a-b"));
         assert_eq!(folded(&format!("a {too_wide} b")), format!("a {}\n    {} b", &too_wide[..118], &too_wide[118..]));
+    }
+
+    #[test]
+    fn a_frame_of_a_stack_is_not_broken() {
+        let frame = format!("  at {}poll(Raft.java:7)", "package.".repeat(20));
+        assert_eq!(folded(&frame), frame);
     }
 
     #[test]

@@ -14,6 +14,7 @@ mod conflicts;
 mod core_log;
 mod core_settings;
 mod core_snapshots;
+mod crashes;
 mod decisions;
 mod dense;
 mod designs;

@@ -10,7 +10,7 @@ use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 use std::os::unix::process::ExitStatusExt;
 use std::process::{Command, ExitStatus, Stdio};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
 use memchr::memchr;
@@ -24,7 +24,9 @@ use crate::adapters::processes::group::{GRACE, Group, POLL};
 use crate::adapters::processes::limits::{self, INTERVAL, Limits, Waited};
 use crate::adapters::shipped::Shipped;
 use crate::sim::adapter_protocol::core::shown;
+use crate::sim::adapter_protocol::host::CRASH_CHARS_MAX;
 use crate::sim::adapter_protocol::{CoreError, Rule};
+use crate::text::stack;
 
 /// The running process of a core. When this is dropped, the process's input ends. If it still runs after that, it is
 /// killed.
@@ -60,11 +62,17 @@ struct Log {
     text: Vec<u8>,
     /// The number of bytes before `text` that were not kept.
     dropped_bytes: usize,
+    /// Go prints all goroutines after a fatal error, so the error itself may be among those bytes.
+    fatal_error: Option<String>,
     is_over: bool,
 }
 
 impl Log {
     fn shorten(&mut self) {
+        if self.text.len() > LOG_BYTES_MAX {
+            let fatal_error = stack::fatal_error_of_go(&String::from_utf8_lossy(&self.text));
+            self.fatal_error = fatal_error.or(self.fatal_error.take());
+        }
         self.dropped_bytes += self.text.drain(..self.text.len().saturating_sub(LOG_BYTES_MAX)).len();
     }
 }
@@ -277,18 +285,32 @@ impl Process {
             true => String::new(),
             false => format!(" after the beginning of an answer, {}", shown(&self.buffer)),
         };
-        let last = self.last_words().map_or(String::new(), |line| format!("with {line} "));
+        let is_spinning = status.and_then(|status| status.code()) == Some(EXIT_SPINS);
+        let last = if is_spinning { self.last_line() } else { self.last_words() };
+        let last = last.map_or(String::new(), |line| format!("with {line} "));
         CoreError::Ended(format!("{last}({end}){beginning}; it was asked {}", shown(asked)))
     }
 
     /// The reason for its end, from its standard error.
     fn last_words(&self) -> Option<String> {
+        let log = self.whole_log();
+        let text = String::from_utf8_lossy(&log.text);
+        stack::fatal_error_of_go(&text).or(log.fatal_error.clone()).or_else(|| last_words(&text))
+    }
+
+    /// The last line of its standard error, with all frames that the line names.
+    fn last_line(&self) -> Option<String> {
+        let text = String::from_utf8_lossy(&self.whole_log().text).into_owned();
+        Some(text.trim_end().lines().last()?.chars().take(CRASH_CHARS_MAX).collect())
+    }
+
+    /// Waits for the end of its standard error.
+    fn whole_log(&self) -> MutexGuard<'_, Log> {
         let until = Instant::now() + LOG_WAIT;
         while Instant::now() < until && !self.log.lock().expect("invariant: nothing panics while it logs").is_over {
             std::thread::sleep(POLL);
         }
-        let log = self.log.lock().expect("invariant: nothing panics while it logs");
-        last_words(&String::from_utf8_lossy(&log.text))
+        self.log.lock().expect("invariant: nothing panics while it logs")
     }
 }
 
@@ -378,6 +400,9 @@ fn is_killed(status: ExitStatus) -> bool {
 
 /// The exit code by which an adapter leaves its runs undecided: `EX_TEMPFAIL` of sysexits.h.
 const EXIT_UNDECIDED: i32 = 75;
+
+/// The exit code by which an adapter reports an endless loop of a node.
+const EXIT_SPINS: i32 = 76;
 
 /// How long standard error may stay open after the process has ended.
 const LOG_WAIT: Duration = Duration::from_secs(2);
@@ -489,6 +514,14 @@ mod tests {
             assert_eq!(last_words(text).as_deref(), Some(expected));
         }
         assert_eq!(last_words("\n"), None);
+    }
+
+    #[test]
+    fn a_fatal_error_is_found_before_more_goroutines_than_the_log_keeps() {
+        let dump = r"fatal error: stack overflow\n\ngoroutine 7 [running]:\nmain.deep()\n\t/a.go:3 +0x1\n\n";
+        let command = format!("read line; printf '{dump}' >&2; yes other goroutines | head -n 50000 >&2; exit 2");
+        let error = ask_twice(&command, PATIENCE).unwrap_err().to_string();
+        assert!(error.contains("with fatal error: stack overflow, in main.deep (a.go:3) (exit status: 2)"), "{error}");
     }
 
     #[test]

@@ -7,7 +7,7 @@
 use crate::campaign::FindingList;
 use crate::campaign::store::history::check_history;
 use crate::campaign::store::panics;
-use crate::check::{self, Fact, Subject, Violation};
+use crate::check::{self, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::history_files::check::Verdict as Checked;
 use crate::history_files::conflict::CoreOperation;
@@ -18,6 +18,7 @@ use crate::report::story::{self, Story, causes, logged};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::text::plain;
+use crate::text::stack::Crash;
 use crate::time::Instant;
 use crate::trace::states::NodeStates;
 use crate::trace::threads::Reason;
@@ -78,19 +79,28 @@ pub(crate) fn about_defect<'a>(cores: impl IntoIterator<Item = &'a str>, name: &
     FindingList::choose(None, cores).ok()?.findings.into_iter().find(|it| it.name == name).map(|it| it.about)
 }
 
-/// The rest of an exception whose first line is in the message of the violation; empty for other violations.
+/// The rest of a crash or an endless loop whose first line is in the message of the violation; empty for other violations.
 fn stack(finished: &Finished, states: &NodeStates) -> String {
     // The story has the stacks of a deadlock.
     let is_told = states.dumps.iter().any(|it| it.dump.reason == Reason::Deadlock);
     let Some(details) = finished.outcome.details().filter(|_| !is_told) else { return String::new() };
-    let lines = |text: &'_ str| Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned));
-    let (heading, lines) = match details.facts.get("panic").and_then(Fact::text).map(lines) {
-        Some(lines) if lines.len() > 1 => ("the exception", lines),
-        _ if details.kind == "core_ended" => {
-            ("the end of its standard error", lines(core_log::standard_error(&finished.core_log)))
-        }
-        _ => return String::new(),
-    };
+    let standard_error = core_log::standard_error(&finished.core_log);
+    if details.kind == "core_ended" {
+        return excerpt("the end of its standard error", standard_error);
+    }
+    let Some(crash) = details.crash().map(Crash::parse) else { return String::new() };
+    // These words have their whole stack.
+    if crash.words.contains("\n\tat ") {
+        return excerpt("the exception", crash.words);
+    }
+    let words = if crash.words.trim().lines().count() > 1 { crash.words } else { "" };
+    excerpt("the exception", words)
+        + &excerpt("where in the core's code", &crash.lines_of_stack(standard_error).join("\n"))
+}
+
+/// The first and the last lines of a text, under a heading; empty for an empty text.
+fn excerpt(heading: &str, text: &str) -> String {
+    let lines = Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()));
     // Python prints the place of an exception last, and most other languages first.
     let half = STACK_LINES_MAX / 2;
     let gap = if lines.len() > STACK_LINES_MAX { half..lines.len() - half } else { 0..0 };

@@ -3,6 +3,28 @@
 //! A core reports a crash as free text, in the way of its language, and stored results have only that text. Values and line
 //! numbers are left out, because they change with the seed and with every edit. If a text names no function, its file counts.
 
+/// A fault in the code of a node that ends the whole process, because no adapter can answer after it.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum CauseOfEnd<'a> {
+    /// The adapter has ended the process with the protocol's exit code for an endless loop.
+    Spins(&'a str),
+    /// The runtime of the language has ended it, for an error that no program can catch.
+    Crashed(&'a str),
+}
+
+impl CauseOfEnd<'_> {
+    /// With the last words of the process. `None` if the adapter may be at fault.
+    pub fn parse(trouble: &str) -> Option<CauseOfEnd<'_>> {
+        let end = before(before(trouble, "; it was asked "), " after the beginning of an answer, ");
+        let end = end.strip_prefix("the core has ended with ")?;
+        if let Some(words) = end.strip_suffix(" (exit status: 76)") {
+            return Some(CauseOfEnd::Spins(words));
+        }
+        let words = before(before(end, " (exit status: "), " (signal: ");
+        FATAL_ERRORS.iter().any(|error| words.starts_with(error)).then_some(CauseOfEnd::Crashed(words))
+    }
+}
+
 /// The identity of a panic or an exception: `index N is out of range, in raft.(*Raft).commit`.
 pub(super) fn of_panic(text: &str) -> String {
     let text = text.trim();
@@ -101,6 +123,14 @@ fn before<'a>(text: &'a str, end: &str) -> &'a str {
     text.split_once(end).map_or(text, |(start, _)| start)
 }
 
+/// Of Go, and of Rust.
+const FATAL_ERRORS: [&str; 4] = [
+    "fatal error: stack overflow",
+    "fatal error: concurrent map ",
+    "fatal error: sync: ",
+    "fatal runtime error: stack overflow",
+];
+
 /// Values that have no digit.
 const VALUE_WORDS: [&str; 8] = ["Some", "None", "null", "<nil>", "true", "false", "True", "False"];
 
@@ -133,6 +163,19 @@ mod tests {
         let values = ["-7", "0x1f", "n2", "1, 2", "[]", "[1 2]", "None", "Some(7)", "OptionalInt.empty", "{a=[b, c]}"];
         for value in values {
             assert_eq!(of_panic(&format!("the vote {value} is lost")), "the vote N is lost", "{value}");
+        }
+    }
+
+    #[test]
+    fn only_a_loop_or_an_error_that_no_adapter_can_catch_is_the_fault_of_the_node() {
+        let overflow = "fatal runtime error: stack overflow";
+        for (how, cause) in [
+            ("it spins (exit status: 76)", Some(CauseOfEnd::Spins("it spins"))),
+            ("fatal runtime error: stack overflow (signal: 6 (SIGABRT))", Some(CauseOfEnd::Crashed(overflow))),
+            ("fatal error: runtime: out of memory (exit status: 2)", None),
+            ("panic: no (exit status: 2)", None),
+        ] {
+            assert_eq!(CauseOfEnd::parse(&format!("the core has ended with {how}; it was asked tick")), cause);
         }
     }
 

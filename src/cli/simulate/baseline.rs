@@ -7,11 +7,11 @@ use crate::campaign::store::index;
 use crate::campaign::store::stored::{Reader, Stored};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, remark, say_folded};
-use crate::cli::simulate::show;
 use crate::report::index::baseline::{Baseline, Comparison, Origin};
 use crate::report::schema::baseline::{ComparedFailure, Status};
 use crate::report::schema::flags::RunFlags;
 use crate::text::plain;
+use crate::text::stack;
 
 /// The earlier sweep.
 #[derive(Clone, Debug, clap::Args)]
@@ -102,5 +102,5 @@ fn text(failure: &ComparedFailure) -> String {
 fn headline(failure: &ComparedFailure) -> String {
     let (word, property) =
         (failure.status.word().to_uppercase(), failure.signature.split(':').next().unwrap_or_default());
-    plain::folded(&plain::line(format_args!("{word} {property}: {}", show::headline(&failure.message)))) + "\n"
+    plain::folded(&plain::line(format_args!("{word} {property}: {}", stack::headline(&failure.message)))) + "\n"
 }

@@ -7,11 +7,12 @@ use std::path::Path;
 
 use crate::campaign::verdict::JudgedSweep;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
-use crate::cli::simulate::{few_lines, show};
+use crate::cli::simulate::few_lines;
 use crate::report::index::FailureGroup;
 use crate::report::schema::baseline::{ComparedFailure, Status};
 use crate::sort::Sort;
 use crate::text::plain::{self, counted};
+use crate::text::stack;
 
 /// A reason for which a sweep fails.
 struct Headline {
@@ -43,7 +44,7 @@ pub(super) fn say_all(judged: &JudgedSweep) -> Result<(), Unwritten> {
 /// The headline of a group's mildest run. With a baseline, a group can have old failures and several new ones.
 fn of_group(group: &FailureGroup<'_>, judged: &JudgedSweep) -> Vec<Headline> {
     let property = group.trouble.property.as_deref().unwrap_or_default();
-    let what = |message: &str| format!("FAILED {property}: {}", plain::without_stacks(&show::headline(message)));
+    let what = |message: &str| format!("FAILED {property}: {}", plain::without_stacks(&stack::headline(message)));
     let (message, replay, scenario, seed) = match judged.index.mildest.of(signature(group)) {
         Some(mildest) => (&mildest.message, &mildest.replay, &mildest.scenario, mildest.seed),
         None => {

@@ -29,6 +29,7 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::kept::Kept;
 use crate::sim::RunOptions;
 use crate::text::plain::{self, counted};
+use crate::text::stack;
 
 /// Arguments of `keep`.
 #[derive(Debug, clap::Args)]
@@ -148,7 +149,7 @@ fn failure_of(
     let original = original.filter(|file| has_all_faults && is_allowed(file)).map(|it| it.scenario.root);
     let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));
     let message = stored.as_ref().and_then(|it| it.message.as_deref()).or(outcome.verdict.message());
-    let about = format!("Kept from {name} with seed {seed}: {}", show::headline(message.unwrap_or_default()));
+    let about = format!("Kept from {name} with seed {seed}: {}", stack::headline(message.unwrap_or_default()));
     Ok(Some(Failure { plan: plan.clone(), property, failed, original, about }))
 }
 

@@ -19,6 +19,7 @@ use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
 use crate::text::plain;
 use crate::text::plain::counted;
+use crate::text::stack;
 
 /// The arguments about known findings.
 #[derive(Clone, Debug, clap::Args)]
@@ -101,7 +102,7 @@ pub(crate) fn seen(result: &SweptRuns, options: &SweepSettings) -> Vec<KnownFind
         let (seed, scenario) = seen.smallest.clone();
         let named = options.scenarios.iter().find(|named| named.path == scenario);
         Some(KnownFinding {
-            message: seen.message.clone() + finding.effect_note(),
+            message: stack::headline(&seen.message) + finding.effect_note(),
             name: finding.name.clone(),
             replay: named.map_or(String::new(), |named| show::replay(named, seed, &options.flags)),
             runs: seen.runs,

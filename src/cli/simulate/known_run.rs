@@ -13,6 +13,7 @@ use crate::sim::adapter_protocol::answer::Prevented;
 use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::runner::Played;
 use crate::text::plain;
+use crate::text::stack;
 
 /// The run to show: the first one, unless a later one has not passed.
 pub(crate) struct Shown {
@@ -84,7 +85,10 @@ fn in_words(known: &FindingList, found: &MetFinding, reported: &[String]) -> Str
     let cure = match &finding.cure {
         Some(cure) if finding.is_cure_unfit => format!("its workaround +{cure} does not fit this build"),
         Some(cure) if reported.contains(&found.name) => {
-            format!("its workaround +{cure} has acted: {}; --known none turns it off", plain::line(&found.message))
+            format!(
+                "its workaround +{cure} has acted: {}; --known none turns it off",
+                plain::line(stack::headline(&found.message))
+            )
         }
         Some(cure) => format!("its workaround is +{cure}"),
         None => "it has no workaround, so the property is waived".to_owned(),

@@ -29,6 +29,7 @@ use crate::report::schema::shards::Stop;
 use crate::sort::Sort;
 use crate::text::plain;
 use crate::text::plain::counted;
+use crate::text::stack;
 
 /// Arguments of `merge`.
 #[derive(Debug, clap::Args)]
@@ -193,7 +194,7 @@ fn say_failures(joined: &Index, mildest: &MildestKey, comparison: Option<&Compar
         let milder = line.filter(|line| line.runs < way.count);
         let (message, replay) =
             milder.map_or((&way.trouble.message, &way.trouble.replay), |it| (&it.message, &it.replay));
-        say_folded(format_args!("FAILED {property}: {}", show::headline(message)))?;
+        say_folded(format_args!("FAILED {property}: {}", stack::headline(message)))?;
         let rule = plain::folded(&kinds::rule_line(property, way.trouble.details.as_ref()));
         let new = baseline::new_text(signature, comparison, replay);
         let runs = milder.map_or(String::new(), |line| {

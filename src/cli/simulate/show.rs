@@ -27,6 +27,7 @@ use crate::sim::adapter_protocol::core::shown;
 use crate::sim::monitor::coverage::{RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, VoterMark};
 use crate::sort::IntoMap;
 use crate::text::plain;
+use crate::text::stack;
 use crate::trace::core_log;
 use crate::trace::event::SnapshotEvent;
 
@@ -174,7 +175,7 @@ pub(crate) fn stored_failure(
     let property = violation.property;
     let mut text = format!(
         "{word} {property}: {} (at {})\n",
-        plain::with_stacks(&headline(&violation.message)),
+        plain::with_stacks(&stack::headline(&violation.message)),
         violation.at.rounded()
     );
     text.push_str(&kinds::rule_line(property, outcome.details()));
@@ -193,17 +194,6 @@ pub(crate) fn stored_failure(
     }
     text.push_str(&format!("replay: {replay}\n"));
     text
-}
-
-/// A message in one line. Of an exception with its stack, that is the line that names it: the last one in Python, else the first.
-pub(super) fn headline(message: &str) -> String {
-    let (first, last) =
-        (message.lines().next().unwrap_or_default(), message.trim_end().lines().last().unwrap_or_default());
-    match first.strip_suffix("Traceback (most recent call last):") {
-        Some(before) => format!("{before}{last}"),
-        None if first.contains(" panicked: ") => first.to_owned(),
-        None => message.to_owned(),
-    }
 }
 
 /// The evidence of a failure, the parameters of its run, and its result with metadata in order.

@@ -25,6 +25,7 @@ use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::sort::IntoMap;
 use crate::text::plain::{self, counted};
+use crate::text::stack;
 use crate::trace::states::NodeStates;
 
 /// The origin of a sweep.
@@ -89,7 +90,8 @@ impl SweepLog<'_> {
             Update::Failed(named, seed, failure) => {
                 if self.printed.insert(failure.signature.clone().unwrap_or_default()) {
                     let property = failure.property.as_deref().unwrap_or_default();
-                    self.print(named, seed, &format!("fails {property}: {}", plain::without_stacks(&failure.message)));
+                    let headline = stack::headline(&failure.message);
+                    self.print(named, seed, &format!("fails {property}: {}", plain::without_stacks(&headline)));
                 }
             }
             Update::Cured(named, seed) => {

@@ -30,6 +30,7 @@ use crate::sim::RunOptions;
 use crate::sim::adapter_protocol::features::Feature;
 use crate::text::plain;
 use crate::text::plain::counted;
+use crate::text::stack;
 
 /// A sweep that has ended and has been judged.
 pub(super) struct Summary<'a> {
@@ -266,7 +267,7 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
         None => {
             let word = show::word_of(failure.is_as_expected);
             let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
-            let headline = show::headline(kept.message(index));
+            let headline = stack::headline(kept.message(index));
             plain::folded(&format!("{word} {}: {}\n{rule}", failure.property, plain::line(headline)))
                 + &format!("replay: {replay}\n")
         }

@@ -30,7 +30,8 @@ func main() {
 	nodes := map[place]*node{}
 	// The nodes of a few worlds are small, and what a step leaves behind is many times as much.
 	debug.SetGCPercent(1000)
-	if err := protocol.Serve(os.Stdin, os.Stdout, out, func(m *message) { answer(m, nodes, out) }); err != nil {
+	watched := protocol.Watched(func(m *message) { answer(m, nodes, out) })
+	if err := protocol.Serve(os.Stdin, os.Stdout, out, watched); err != nil {
 		log.Fatal(err)
 	}
 }

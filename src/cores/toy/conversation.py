@@ -5,14 +5,21 @@ A core derives its node from `Conversation`, and calls `serve`. This file needs 
 
 import base64
 import json
+import os
 import re
+import signal
 import sys
 import traceback
 from collections.abc import Callable
 from pathlib import Path
+from types import FrameType
 from typing import Any
 
 Json = dict[str, Any]
+
+STEP_SECONDS_MAX = 5  # Of CPU time.
+SAMPLES_PER_SECOND = 10
+EXIT_SPINS = 76
 
 
 class Conversation:
@@ -105,18 +112,52 @@ class Adapter:
             return {"outputs": [*outputs, {"type": "crashed", "text": describe(error)}]}
 
 
+class Watchdog:
+    """Ends the process if one message takes too much CPU time, and names the place of the loop."""
+
+    def __init__(self, answer: Callable[[Json], Json]) -> None:
+        self.unwatched, self.samples = answer, []
+
+    def answer(self, message: Json) -> Json:
+        self.samples = []
+        return self.unwatched(message)
+
+    def sample(self, _signal: int, innermost: "FrameType | None") -> None:
+        self.samples.append(list(traceback.walk_stack(innermost))[::-1])
+        if len(self.samples) < STEP_SECONDS_MAX * SAMPLES_PER_SECOND:
+            return
+        # The loop is in the innermost call that has lasted through the later half of the samples.
+        earlier = {frame for frame, _ in self.samples[len(self.samples) // 2]}
+        frames = [it for it in self.samples[-1] if it[0] in earlier]
+        print("Traceback (most recent call last):", file=sys.stderr)
+        traceback.print_list(traceback.StackSummary.extract(iter(frames)))
+        print(f"one step has used {STEP_SECONDS_MAX}s of CPU time at {place_of(frames)}", file=sys.stderr, flush=True)
+        os._exit(EXIT_SPINS)
+
+
 def describe(error: Exception) -> str:
     """Names an exception and its last place in the core, without the folders and addresses that would break replay."""
-    frames = list(traceback.walk_tb(error.__traceback__))
+    text = re.sub(r" at 0x[0-9a-fA-F]+", "", f"{type(error).__name__}: {error}").removesuffix(": ")
+    return f"{text} at {place_of(list(traceback.walk_tb(error.__traceback__)))}"
+
+
+def place_of(frames: list[tuple[FrameType, int]]) -> str:
+    """The last of these frames that belongs to the core."""
     skipped = {__name__, *getattr(sys, "stdlib_module_names", [])}  # Python has that list from 3.10 on.
     own = [it for it in frames if it[0].f_globals.get("__name__", "").partition(".")[0] not in skipped]
     frame, line = (own or frames)[-1]
-    text = re.sub(r" at 0x[0-9a-fA-F]+", "", f"{type(error).__name__}: {error}").removesuffix(": ")
-    return f"{text} at {frame.f_code.co_name}({Path(frame.f_code.co_filename).name}:{line})"
+    return f"{frame.f_code.co_name}({Path(frame.f_code.co_filename).name}:{line})"
 
 
 def serve(hello: Json, new_node: Callable[[Json], Conversation]) -> None:
     """Answers until standard input ends. `new_node` gets the message `start`, and so does its node's `on_start`."""
-    answer = Adapter(hello, new_node).answer
-    for line in sys.stdin:
-        print(json.dumps([answer(message) for message in json.loads(line)], separators=(",", ":")), flush=True)
+    watchdog = Watchdog(Adapter(hello, new_node).answer)
+    signal.signal(signal.SIGVTALRM, watchdog.sample)
+    signal.setitimer(signal.ITIMER_VIRTUAL, 1 / SAMPLES_PER_SECOND, 1 / SAMPLES_PER_SECOND)
+    try:
+        for line in sys.stdin:
+            answers = [watchdog.answer(message) for message in json.loads(line)]
+            print(json.dumps(answers, separators=(",", ":")), flush=True)
+    finally:
+        # Python removes the handler when it exits, and then the signal would kill it.
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)

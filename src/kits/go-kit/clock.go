@@ -19,7 +19,12 @@ const (
 	clockReadTime                 = time.Microsecond
 	// More reads of the clock in one step are a loop that waits for it.
 	usualClockReadsMax = 10_000
+	// Such a loop reads for a millisecond, and sleeps until the next one. After ten seconds it counts as endless.
+	clockLoopSleepsMax = 5_000
 )
+
+// A clockLoop is a goroutine that has waited for nothing but the clock since the first of its sleeps.
+type clockLoop struct{ sleeps, wokenInStep int }
 
 func (n *Node) startDate() time.Time {
 	number := n.Number(StartDate, firstStartDate)
@@ -48,7 +53,20 @@ func (s *scheduler) ReadsClock(pc uintptr) {
 	}
 	ahead := time.Duration(s.AdvanceClock(int64(clockReadTime)))
 	if ahead >= time.Millisecond && !s.node.isStarting && s.IsCore(pc) {
-		// The simulator catches up, and the node gets its messages meanwhile.
-		time.Sleep(clockReadTime)
+		s.sleepInClockLoop()
 	}
+}
+
+// sleepInClockLoop lets the simulator catch up. The node gets its messages meanwhile.
+func (s *scheduler) sleepInClockLoop() {
+	goroutine := s.Running()
+	loop := s.clockLoops[goroutine]
+	if loop.wokenInStep != s.steps {
+		loop.sleeps = 0
+	}
+	if loop.sleeps >= clockLoopSleepsMax {
+		s.reportLoop("a goroutine has read the clock for ten seconds without a pause")
+	}
+	time.Sleep(clockReadTime)
+	s.clockLoops[goroutine] = clockLoop{loop.sleeps + 1, s.steps}
 }

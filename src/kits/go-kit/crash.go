@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"kraftbed/kit/protocol"
 )
 
 // Crash ends the node as os.Exit does, with a reason for the report. It suits the fatal level of a logger.
@@ -24,20 +26,16 @@ func callers(count int) string {
 	return describeStack(stack[:runtime.Callers(0, stack)], count)
 }
 
-// describeStack leaves out addresses, which would differ in a replay.
-func describeStack(stack []uintptr, count int) string {
-	return describeFrames(slices.DeleteFunc(framesOf(stack), isOfKit), count)
+// ownCallers also leaves out Go's standard library.
+func ownCallers(count int) string {
+	stack := make([]uintptr, 64)
+	isOther := func(frame runtime.Frame) bool { return !protocol.IsOwn(frame) }
+	return protocol.DescribeFrames(slices.DeleteFunc(framesOf(stack[:runtime.Callers(0, stack)]), isOther), count)
 }
 
-func describeFrames(frames []runtime.Frame, count int) string {
-	var names []string
-	for _, frame := range frames[:min(count, len(frames))] {
-		names = append(names, fmt.Sprintf("%s (%s:%d)", path.Base(frame.Function), path.Base(frame.File), frame.Line))
-	}
-	if names == nil {
-		return "the kit"
-	}
-	return strings.Join(names, ", from ")
+// describeStack leaves out addresses, which would differ in a replay.
+func describeStack(stack []uintptr, count int) string {
+	return protocol.DescribeFrames(slices.DeleteFunc(framesOf(stack), isOfKit), count)
 }
 
 // framesOf leaves out the frames of Go's runtime and locks.

@@ -27,7 +27,7 @@ func TestSpinningFailsByCPUTimeAlsoInStarvedAndSuspendedProcess(t *testing.T) {
 		}
 		suspend(6 * time.Second)
 	})
-	expect(t, text, "goroutine spins", "main.spin(", "exit status 1")
+	expect(t, text, "goroutine spins", "block, in main.spin (main.go:", "from main.(*probe).Append (", "exit status 76")
 	if used := state.UserTime() + state.SystemTime(); used < 5*time.Second {
 		t.Errorf("the watchdog has ended the process after only %v of CPU time", used)
 	}
@@ -36,7 +36,7 @@ func TestSpinningFailsByCPUTimeAlsoInStarvedAndSuspendedProcess(t *testing.T) {
 func TestWaitingForRealIOIsUndecided(t *testing.T) {
 	t.Parallel()
 	text, _ := endlessStep(t, "wait", func(*os.Process) {})
-	expect(t, text, "main.wait(", "for real I/O, which is not simulated\nexit status 75")
+	expect(t, text, "for real I/O, which is not simulated, in main.wait (main.go:", "exit status 75")
 }
 
 func endlessStep(t *testing.T, action string, meanwhile func(*os.Process)) (string, *os.ProcessState) {

@@ -189,12 +189,16 @@ impl Baseline {
     }
 
     /// The failures of the baseline that are like this one, with their likeness. The baseline may be older than a split of its kind,
-    /// or than the fact of its origin.
+    /// than the fact of its origin, or than its property.
     fn like(&self, failure: &RunFailure) -> Option<(&String, &Alike)> {
         let unsplit =
             || Some(RunFailure { details: Some(kinds::before_split(failure.details.as_ref()?)?), ..failure.clone() });
         let find = |failure: &RunFailure| self.tally.failures.get_key_value(&self.likeness(failure));
-        find(failure).or_else(|| find(&unsplit()?)).or_else(|| find(&without_origin(failure)?))
+        let as_earlier = |(property, details): (&str, Details)| {
+            find(&RunFailure { property: Some(property.to_owned()), details: Some(details), ..failure.clone() })
+        };
+        let found = find(failure).or_else(|| find(&unsplit()?)).or_else(|| find(&without_origin(failure)?));
+        found.or_else(|| stored::earlier_reports(failure.details.as_ref()?).into_iter().find_map(as_earlier))
     }
 
     /// Whether the baseline knows too little about the failures like this one to tell them from other bugs.

@@ -21,6 +21,7 @@ use crate::report::schema::mildest::{MildestKey, MildestLine};
 use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
+use crate::text::stack;
 
 /// The page of an index that is judged alone.
 pub fn page(index: &Index) -> String {
@@ -186,7 +187,7 @@ fn known(index: &Index) -> String {
 fn gone(comparison: &Comparison) -> String {
     let article = |failure: &ComparedFailure| {
         let [signature, message, reason] =
-            [&failure.signature, &failure.message, &failure.reason].map(|it| escaped_text(it));
+            [&failure.signature, &stack::headline(&failure.message), &failure.reason].map(|it| escaped_text(it));
         format!("<article class=\"good\">\n<h3>Gone: {signature}</h3>\n<p>{message}</p>\n<p>{reason}</p>\n</article>\n")
     };
     comparison.gone().map(article).collect()
@@ -242,7 +243,7 @@ fn way_to_fail(
     let compared = comparison.into_iter().flat_map(|comparison| comparison.of_group(signature));
     let compared: String = compared.map(|failure| compared_row(failure, &trouble.replay)).collect();
     let mut text = format!("<article id=\"way{number}\" class=\"{tone}\">\n");
-    let (name, message) = (escaped_text(property), escaped_text(&trouble.message));
+    let (name, message) = (escaped_text(property), escaped_text(&stack::headline(&trouble.message)));
     writeln!(text, "<h3>{} {}. {status}{name}: {message}</h3>", sign(judged), number + 1).expect(WRITES);
     if let Some(rule) = kinds::rule(property, trouble.details.as_ref()) {
         writeln!(text, "<p>The rule: {}</p>", escaped_text(rule)).expect(WRITES);

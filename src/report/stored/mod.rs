@@ -7,4 +7,4 @@ mod messages;
 mod signatures;
 
 pub(super) use messages::{epochs, tells_of, values};
-pub(super) use signatures::{is_earlier_signature, without_origin};
+pub(super) use signatures::{earlier_reports, is_earlier_signature, without_origin};

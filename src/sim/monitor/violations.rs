@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use crate::check::kinds::driver::Kind;
 use crate::check::kinds::{ViolationKind, process, servers};
-use crate::check::{self, CORE, NEVER_PANICS, NO_BUSY_LOOP, before_numbers};
+use crate::check::{self, CORE, CauseOfEnd, NEVER_PANICS, NO_BUSY_LOOP, before_numbers};
 use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
 use crate::interpreter::demands::{outage_over, outage_unjudged};
@@ -151,6 +151,8 @@ impl RunJudge {
         let trouble = error.to_string();
         let kind = match error {
             CoreError::Silent(why) => return self.give_up(why),
+            // The node has been accused of this end.
+            CoreError::Ended(_) if self.is_over() && CauseOfEnd::parse(&trouble).is_some() => return,
             CoreError::Broken(rule, _) => Kind::CoreBroken { rule: rule.demand(), trouble },
             CoreError::Ended(_) => Kind::CoreEnded { rule: Rule::SpeakWhenAsked.demand(), trouble },
         };
@@ -160,6 +162,12 @@ impl RunJudge {
     /// A node works without progress. Returns whether the run fails.
     pub(crate) fn on_busy_loop(&mut self, now: Instant, host: HostId, kind: &process::Kind) -> bool {
         self.violate(kind.violation(NO_BUSY_LOOP, now, Some(host.index())))
+    }
+
+    /// The code of a node has ended the process of its core.
+    pub(crate) fn on_fatal_error(&mut self, now: Instant, host: HostId, text: &str) {
+        let kind = process::Kind::Panicked { assertion: before_numbers(text), panic: text.to_owned() };
+        self.violate(kind.violation(NEVER_PANICS, now, Some(host.index())));
     }
 
     /// A client in the workload of a whole server has crashed. It stays down if the scenario waives this.

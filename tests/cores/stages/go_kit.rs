@@ -39,6 +39,22 @@ fn the_tutorials_bisection_finds_a_kept_bug_and_skips_broken_commits() {
 }
 
 #[test]
+fn a_loop_or_a_fatal_error_is_reported_in_the_function_of_the_raft() {
+    let submit = "func (r *Raft) Submit(command []byte) (int, error) {";
+    for (name, body, property) in [
+        ("pure-loop", "for { slices.Reverse(r.followers) }", "no_busy_loop"),
+        ("clock-loop", "for !time.Now().IsZero() {}", "no_busy_loop"),
+        ("recursion", "r.store()", "never_panics"),
+    ] {
+        let edited = format!("func (r *Raft) store() {{ {body} }}\n{submit} r.store()");
+        let (_, told) = call_line(&edited_go_example(name, &[(submit, &edited)]), "run check_calm --core ./core");
+        let stack = told.split_once("where in the core's code:\n\n  at main.(*Raft).store (raft.go:");
+        let is_called = stack.is_some_and(|(_, rest)| rest.contains(")\n  at main.(*Raft).Submit (raft.go:"));
+        assert!(told.contains(&format!("FAILED {property}: ")) && is_called, "{told}");
+    }
+}
+
+#[test]
 fn calls_of_antithesis_sdk_are_assertions() {
     let example = edited_example("antithesis", ("go-server", "server.go"), &[]);
     let calls = r#"assert.Sometimes(found != nil, "a key is found", nil)

@@ -63,7 +63,7 @@ impl Context {
             self.outputs.push(b',');
         }
         protocol::write(&mut self.outputs, &output);
-        self.is_down = matches!(output, Output::Crashed { .. } | Output::Stopped);
+        self.is_down = matches!(output, Output::Crashed { .. } | Output::Spins { .. } | Output::Stopped);
     }
 }
 

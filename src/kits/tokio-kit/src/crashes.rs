@@ -1,6 +1,6 @@
 //! Reports tasks that panic or never wait.
 //!
-//! tokio would swallow a panic; here it crashes the node. So do tasks that wake each other for ever.
+//! tokio would swallow a panic; here it crashes the node. Tasks that wake each other for ever end it, too.
 
 use std::backtrace::Backtrace;
 use std::panic::{self, Location};
@@ -25,7 +25,7 @@ pub fn install() {
 pub fn on_endless_step(polls: usize) {
     let place = watchdog::running_task().map(place).unwrap_or_default();
     let text = format!("the tasks do not wait after {polls} polls; the last one was spawned at {place}");
-    context::emit(Output::Crashed { text: &text });
+    context::emit(Output::Spins { text: &text });
 }
 
 /// The function on the stack that has this place. `None` without debug information: the symbols alone would name the

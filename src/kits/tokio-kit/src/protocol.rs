@@ -130,6 +130,7 @@ pub enum Output<'a> {
     Log { level: &'a str, text: &'a str },
     Stopped,
     Crashed { text: &'a str },
+    Spins { text: &'a str },
 }
 
 pub fn write(line: &mut Vec<u8>, value: &impl Serialize) {
@@ -138,6 +139,9 @@ pub fn write(line: &mut Vec<u8>, value: &impl Serialize) {
 
 /// With this exit code the run is undecided. The last line on standard error is the reason.
 pub const EXIT_UNDECIDED: i32 = 75;
+
+/// With this exit code the node is in an endless loop. The last line on standard error names the place.
+pub const EXIT_SPINS: i32 = 76;
 
 // Maelstrom's error codes.
 pub const NOT_SUPPORTED: u8 = 10;

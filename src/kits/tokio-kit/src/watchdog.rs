@@ -9,7 +9,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use std::{env, io, process, thread};
 
-use crate::protocol::EXIT_UNDECIDED;
+use crate::protocol::{EXIT_SPINS, EXIT_UNDECIDED};
 use crate::{crashes, system};
 
 pub fn install() -> io::Result<()> {
@@ -61,7 +61,7 @@ fn watch(seconds_max: u64) {
         waited_seconds = if used < OWN_CPU_MAX { waited_seconds + 1 } else { 0 };
         if computed.as_secs() >= seconds_max {
             eprintln!("the task spawned at {place} spins: it has not yielded for {seconds_max} s of CPU time");
-            process::exit(1);
+            process::exit(EXIT_SPINS);
         }
         if waited_seconds > seconds_max {
             eprintln!("the task spawned at {place} blocks its thread: it has not run or yielded for {seconds_max} s");

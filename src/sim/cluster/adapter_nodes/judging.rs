@@ -2,9 +2,9 @@
 
 use bytes::Bytes;
 
-use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::check::kinds::process;
+use crate::check::{CauseOfEnd, Evidence};
 use crate::log::SnapshotSettings;
 use crate::log::checkpoint::read_epochs;
 use crate::log::{FileName, FileRange, Recovered};
@@ -117,11 +117,20 @@ impl Cluster<'_> {
 
     /// Ends the run because of the core of a node or of a client's machine.
     pub(super) fn accuse_core_of(&mut self, host: HostId, error: CoreError) {
-        self.monitor.run_judge_mut().on_core_error(
-            self.now,
-            Some(host).filter(|it| it.index() < self.hosts.len()),
-            error,
-        );
+        let (trouble, node) = (error.to_string(), Some(host).filter(|it| it.index() < self.hosts.len()));
+        let judge = self.monitor.run_judge_mut();
+        let Some(cause) = CauseOfEnd::parse(&trouble) else { return judge.on_core_error(self.now, node, error) };
+        match (cause, node) {
+            (CauseOfEnd::Spins(text) | CauseOfEnd::Crashed(text), None) => {
+                judge.on_client_crashed(view_of!(self), host, text)
+            }
+            (CauseOfEnd::Spins(text), Some(_)) => {
+                judge.on_busy_loop(self.now, host, &process::Kind::TaskSpins { place: text.to_owned() });
+            }
+            (CauseOfEnd::Crashed(text), Some(_)) => judge.on_fatal_error(self.now, host, text),
+        }
+        // The other nodes have ended with the process, so a run that waives the violation cannot go on.
+        judge.give_up(trouble);
     }
 
     /// Handles the output `spins`. If the scenario waives that, the node starts again as after a crash.

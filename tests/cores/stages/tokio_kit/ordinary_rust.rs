@@ -73,7 +73,7 @@ fn a_task_that_cannot_go_on_is_named_and_only_spinning_fails() {
         ("clock_loop", UNDECIDED, "waits for the clock in a loop"),
         ("sleep_loop", UNDECIDED, "waits long in `thread::sleep`"),
         ("deadlock", UNDECIDED, "blocks its thread: it has not run"),
-        ("spin", 1, "2 s of CPU time"),
+        ("spin", 76, "2 s of CPU time"),
     ] {
         let (code, reason) = end_of(probe(action, &[start(0, 7)]));
         assert!(reason.starts_with("the task spawned at src/bin/probe.rs:") && reason.contains(cause), "{reason}");
