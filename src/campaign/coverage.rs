@@ -151,6 +151,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::Snapshots => plan.snapshots.are_set() && plan.cores.is_empty(),
         ExercisedBy::Cleaning => plan.snapshots.cleans && plan.cores.is_empty(),
         ExercisedBy::VoterChanges => plan.quorum.is_dynamic && plan.cores.is_empty(),
+        ExercisedBy::Handovers => plan.cores.is_empty(),
         ExercisedBy::WholeServer => !plan.cores.is_empty(),
         ExercisedBy::TightBounds => plan.dense.tight_bounds,
         ExercisedBy::DeclaredLimits | ExercisedBy::Assertions | ExercisedBy::Topics => false,

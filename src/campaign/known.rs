@@ -404,7 +404,7 @@ impl ListedFinding {
         let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, outcome.details()) else { return false };
         self.violations.iter().any(|listed| {
             let is_here = listed.scenario.as_ref().is_none_or(|scenario| *scenario == named.name);
-            listed.property == violation.property && listed.fits(details) && is_here
+            crate::check::present_name(&listed.property) == violation.property && listed.fits(details) && is_here
         })
     }
 

@@ -41,6 +41,19 @@ table! {
     /// A process ends after a write or a sync has failed, because it cannot know what its files hold. The next process has no excuse.
     EndAfterDiskError => WithDiskError,
 
+    /// A voter refuses or ignores a candidate of a later epoch while it has a leader.
+    RefusalInLease => HavingLeases,
+    /// A node drops a message that comes late, and waits before it calls a peer again. It owes its steps only to reliable peers.
+    LostCall => HavingCallTimeouts,
+    /// A node campaigns although no timer or message says so, because its application has asked for that.
+    UnpromptedCampaign => HavingUnpromptedCampaigns,
+    /// A follower gets a snapshot although the leader has its next entry, and may refuse entries until then.
+    EarlySnapshot => HavingEarlySnapshots,
+    /// A former leader never answers the calls that it had taken.
+    AbandonedCall => HavingAbandonedCalls,
+    /// A node omits a step, or takes one, for a reason that the run does not show. Its adapter has not said which habits it has.
+    UndeclaredHabit => WithoutHabits,
+
     /// A node drops or replaces a vote that can elect no node: another node has won the epoch, or the vote is for the node itself, which
     /// has stopped campaigning. If it wins all the same, its own vote does not count.
     VoidVote => Warned,
@@ -145,6 +158,14 @@ pub(super) enum Cores {
     DeclaringTaskStalls,
     /// The nodes whose present process has got an error from its disk, by the feature `disk_errors`, or has damaged files.
     WithDiskError,
+    /// The nodes whose adapter declares this habit. Kafka's calls time out, and so may those of a core [without habits](Cores::WithoutHabits).
+    HavingLeases,
+    HavingCallTimeouts,
+    HavingUnpromptedCampaigns,
+    HavingEarlySnapshots,
+    HavingAbandonedCalls,
+    /// The nodes whose adapter lacks the feature `habits`, unless they send Kafka's messages. They get a warning.
+    WithoutHabits,
     /// The nodes of a run in which no core comes with kraftbed or sends Kafka's messages. They get a warning.
     Warned,
     /// kraftbed's own nodes.
@@ -168,10 +189,23 @@ pub(crate) struct Allowances {
     pub resumed_leadership: bool,
     pub no_ops: bool,
     pub task_stalls: bool,
+    pub habits: Habits,
     /// No feature: whether the core is among [`Cores::Warned`].
     pub is_warned: bool,
     /// No feature: whether the node is among [`Cores::WithDiskError`].
     pub has_got_disk_error: bool,
+}
+
+/// The habits that a core has in a run: legitimate reasons for its steps that the run does not show.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Habits {
+    /// No habit: whether the core is among [`Cores::WithoutHabits`].
+    pub are_unknown: bool,
+    pub leases: bool,
+    pub calls_time_out: bool,
+    pub unprompted_campaigns: bool,
+    pub early_snapshots: bool,
+    pub abandons_calls: bool,
 }
 
 impl Seen<'_> {
@@ -193,6 +227,12 @@ impl Ledger {
             Cores::DeclaringNoOps => declared().is_some_and(|it| it.no_ops),
             Cores::DeclaringTaskStalls => declared().is_some_and(|it| it.task_stalls),
             Cores::WithDiskError => declared().is_some_and(|it| it.has_got_disk_error),
+            Cores::HavingLeases => declared().is_some_and(|it| it.habits.leases),
+            Cores::HavingCallTimeouts => declared().is_some_and(|it| it.habits.calls_time_out),
+            Cores::HavingUnpromptedCampaigns => declared().is_some_and(|it| it.habits.unprompted_campaigns),
+            Cores::HavingEarlySnapshots => declared().is_some_and(|it| it.habits.early_snapshots),
+            Cores::HavingAbandonedCalls => declared().is_some_and(|it| it.habits.abandons_calls),
+            Cores::WithoutHabits => declared().is_some_and(|it| it.habits.are_unknown),
             Cores::Warned => declared().is_some_and(|it| it.is_warned),
             Cores::Ours => declared().is_none(),
             Cores::Others => declared().is_some(),

@@ -54,6 +54,12 @@ pub(crate) trait BuiltIn: fmt::Debug + 'static {
         Ok(())
     }
 
+    /// The violation of a rule that some legitimate habit of a core may break. It is a warning if the adapter declares no habits.
+    #[cold]
+    fn doubted(&self, seen: &Seen<'_>, kind: impl ViolationKind) -> Result<(), Violation> {
+        Self::warn(seen, Some(Allowance::UndeclaredHabit), kind).or_else(|kind| self.violated(seen, kind))
+    }
+
     /// The violation of this property at the end of a run, on a node if it belongs to one.
     fn violated_in_the_end(
         &self,
@@ -77,6 +83,8 @@ pub(crate) struct Description {
     /// Why Kafka's core is not judged by it, in a few words; `None` if it is. If the property needs [`Evidence::OURS`], the
     /// reason holds for every other core.
     pub not_for_kafka: Option<&'static str>,
+    /// The same for a Raft library, if no fact of its adapter would let the property judge it.
+    pub not_for_libraries: Option<&'static str>,
     /// Whether the property is about progress (exit code 5) and not about safety (exit code 1).
     pub is_liveness: bool,
     pub judges: Subject,
@@ -90,6 +98,7 @@ impl Description {
         statement: "",
         needs: &[],
         not_for_kafka: None,
+        not_for_libraries: None,
         is_liveness: false,
         judges: Subject::Cluster,
         exercised_by: ExercisedBy::AnyPlan,
@@ -102,6 +111,7 @@ impl Description {
     pub(super) const OF_SERVERS: Description = Description {
         needs: &[Evidence::SERVER],
         not_for_kafka: Some("it is about whole servers"),
+        not_for_libraries: Some("it is about whole servers"),
         exercised_by: ExercisedBy::WholeServer,
         ..Description::SAFETY
     };
@@ -140,6 +150,8 @@ pub(crate) enum ExercisedBy {
     Cleaning,
     /// A dynamic quorum of our own nodes.
     VoterChanges,
+    /// kraftbed's own nodes, because the leader of a library need not name a successor.
+    Handovers,
     /// A fault that stays when the others end.
     Outage,
     TightBounds,

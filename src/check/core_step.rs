@@ -5,8 +5,10 @@
 
 use std::time::Duration;
 
+use crate::check::raft_message::RaftMessage;
 use crate::check::reach::Nodes;
 use crate::ids::Epoch;
+use crate::time::Instant;
 
 /// A node with another core is about to handle an input.
 #[derive(Clone, Copy, Debug, Default)]
@@ -18,10 +20,51 @@ pub struct CoreStep {
     pub may_hand_over: bool,
     /// If the step before handled a message whose epoch Raft has a node adopt: the sender and that epoch.
     pub last_told: Option<(usize, Epoch)>,
-    /// While the node has an unanswered read: the running nodes without a fault on them, or on their link to this node.
+    /// The running nodes without a fault on them, or on their link to this node.
     pub sound_nodes: Nodes,
+    /// Those of them whose link to this node has lost, doubled and delayed nothing since the last step.
+    pub(crate) prompt_nodes: Nodes,
     /// The scenario's.
     pub election_timeout: Duration,
+    /// The time for which a follower waits for its leader: Kafka's fetch timeout, or else the election timeout.
+    pub(crate) leader_timeout: Duration,
+    /// The node's own clock.
+    pub(crate) clock: Instant,
+    /// The input, if it is a message of a peer that the judge can read.
+    pub(crate) message: Option<RaftMessage>,
+    /// Whether the input asks a leader to leave: `resign`, `shutdown`, or a forwarded request for a transfer.
+    pub(crate) is_asked_to_leave: bool,
+    pub(crate) is_shutdown: bool,
+}
+
+impl CoreStep {
+    /// The running time that a core may take for a step that is due at once. It may leave that step to its next heartbeat.
+    pub(crate) fn prompt(&self) -> Duration {
+        self.election_timeout / 4
+    }
+
+    /// The shortest time after which a timer may end a role. hashicorp/raft's lease and openraft's shortest election timeout are
+    /// half a timeout, and a clock may be fast.
+    pub(crate) fn shortest_timer(&self) -> Duration {
+        self.leader_timeout / 3
+    }
+}
+
+/// A request that changes the log, as a node with another core gets it.
+#[derive(Clone, Copy, Debug)]
+pub struct Call {
+    /// Its `msg_id`.
+    pub(crate) id: u64,
+    pub(crate) kind: CallKind,
+}
+
+/// The message of a [`Call`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum CallKind {
+    Append,
+    ChangeVoters(Nodes),
+    AddMember,
+    RemoveMember(usize),
 }
 
 /// The promises of a node's core that hold during the faults, too.

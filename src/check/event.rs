@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::core_step::CoreStep;
+use crate::check::core_step::{Call, CoreStep};
 use crate::check::deliveries::{Delivery, Entries};
 use crate::check::files::Files;
 use crate::check::own_request::OwnRequestEnd;
+use crate::check::raft_message::RaftMessage;
 use crate::check::reach::Reach;
 use crate::check::server_event::ServerEvent;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
@@ -371,6 +372,14 @@ pub enum ObservedEvent<'a> {
     },
     /// A node with another core is about to handle an input.
     CoreStep(&'a CoreStep),
+    /// A message to a peer leaves such a node.
+    Sends(&'a RaftMessage),
+    /// The input of its present step is this call.
+    Called(Call),
+    /// It answers the call or the read of this `msg_id`.
+    CallAnswered {
+        id: u64,
+    },
     /// A message with the label `timeout_now` leaves for this node.
     OrdersCampaign {
         successor: usize,

@@ -1,6 +1,7 @@
 //! A stage for the judge's own tests: nodes that are told what they look like, and observations made from them.
 
 mod excuses;
+pub(crate) mod library;
 pub(crate) mod servers;
 
 use std::time::Duration;

@@ -18,6 +18,7 @@
 mod checks;
 pub(crate) mod clients;
 pub(crate) mod driver;
+pub(crate) mod duties;
 pub(crate) mod election;
 mod histories;
 pub(crate) mod liveness;
@@ -72,6 +73,7 @@ pub(crate) fn explanations() -> impl Iterator<Item = &'static Explanation> {
 const TABLES: &[&[Explanation]] = &[
     clients::EXPLANATIONS,
     driver::EXPLANATIONS,
+    duties::EXPLANATIONS,
     election::EXPLANATIONS,
     histories::EXPLANATIONS,
     liveness::EXPLANATIONS,

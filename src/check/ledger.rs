@@ -16,6 +16,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::check::allowances::{Allowance, Allowances};
+use crate::check::core_process::CoreProcess;
 use crate::check::core_step::Promises;
 use crate::check::deliveries::Heard;
 use crate::check::event::{Observation, ObservedEvent};
@@ -99,6 +100,8 @@ pub struct Mirror {
     /// If another core than kraftbed's plays it, the allowances which that core declares. Only [`Ledger::allows`] reads it.
     pub(super) other_core: Option<Allowances>,
     pub(super) promises: Promises,
+    /// The steps of its running process, if that has another core.
+    pub(super) core: Option<CoreProcess>,
     /// The last epoch in which it has asked for votes, or was seen as a candidate.
     pub(super) campaigned_in: Epoch,
     pub(super) heard: Vec<Heard>,
@@ -148,6 +151,11 @@ impl Ledger {
         let (node, kinds) = (observation.node, Interests::of(&observation.what));
         match observation.what {
             ObservedEvent::Step(step) => self.mirror(node).time.enter(step),
+            ObservedEvent::CoreStep(step) => {
+                if self.mirror(node).core.get_or_insert_with(|| CoreProcess::new(step)).enter(node, step) {
+                    self.lose_peer(node);
+                }
+            }
             ObservedEvent::Stepped { view } => return self.look(observation, view),
             ObservedEvent::Started { view, .. } => {
                 let mirror = self.mirror(node);
@@ -155,7 +163,9 @@ impl Ledger {
                 return kinds | self.look(observation, view);
             }
             ObservedEvent::Down { .. } => {
+                self.lose_peer(node);
                 let mirror = self.mirror(node);
+                mirror.core = None;
                 (mirror.state, mirror.before, mirror.is_installing) = (None, None, false);
                 let changes = observation.disks.of(node).map_or(Interests::NONE, |disk| mirror.take_in(&disk));
                 mirror.voters.write(Offset::ZERO, std::iter::empty());
@@ -185,11 +195,18 @@ impl Ledger {
                     return kinds | Interests::COMMITTED;
                 }
             }
+            ObservedEvent::Applied { end, .. } | ObservedEvent::AppliedUpTo { end, .. } => {
+                self.mirror(node).core.iter_mut().for_each(|process| process.applied = Some(end));
+            }
             ObservedEvent::Delivered(delivery) => self.mirror(node).hear(delivery, observation.at),
             ObservedEvent::SnapshotNoted(note) => self.record_snapshot(node, note),
             _ => {}
         }
         kinds
+    }
+
+    fn lose_peer(&mut self, node: usize) {
+        self.nodes.iter_mut().flat_map(|peer| &mut peer.core).for_each(|process| process.lose(node));
     }
 
     fn record_snapshot(&mut self, node: usize, note: &SnapshotNote) {
@@ -378,6 +395,11 @@ impl Mirror {
         let is_same =
             move |last: Option<BatchMark>| last.map_or(end == Offset::ZERO, |it| it.end == end && self.holds(&it));
         self.won.iter().filter(move |&&(_, last)| is_same(last)).map(|&(epoch, _)| epoch)
+    }
+
+    /// The end of the batches that survive every power loss.
+    pub(super) fn durable_end(&self) -> Offset {
+        self.durable.checked_sub(1).and_then(|last| self.log.get(last)).map_or(Offset::ZERO, |mark| mark.end)
     }
 
     /// Whether this batch lies in the files.

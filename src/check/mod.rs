@@ -4,6 +4,8 @@
 //! judge from outside: by a node's files and the part of them that survives a power loss ([`DiskView`]), by messages on the
 //! wire, and by the answers to clients. A replica's own cursors ([`View`](crate::raft::view::View)) are judged, and are never evidence.
 //! Some properties judge a decision when it is made, by the messages that have reached the node (`deliveries.rs`).
+//! The converse rules demand the steps that are due. For another core they read one form of message (`raft_message.rs`), and
+//! leave out the time in which the core could not act (`core_process.rs`).
 //! The behaviours that are excused only in some cores stand in one table (`allowances.rs`).
 //!
 //! ```text
@@ -56,6 +58,7 @@
 mod allowances;
 mod built_in;
 mod clients;
+mod core_process;
 pub(crate) mod core_step;
 pub(crate) mod counter;
 pub(crate) mod deliveries;
@@ -82,6 +85,7 @@ pub(crate) mod observation;
 pub(crate) mod own_request;
 mod process;
 pub(crate) mod property;
+pub(crate) mod raft_message;
 pub(crate) mod reach;
 mod registry;
 mod replication;
@@ -103,7 +107,7 @@ pub use observation::End;
 pub use property::{Property, Violation};
 pub use registry::all;
 
-pub(crate) use allowances::Allowances;
+pub(crate) use allowances::{Allowances, Habits};
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use evidence::Evidence;
 pub(crate) use facts::crash::{CauseOfEnd, without_closures, without_values};
@@ -118,7 +122,7 @@ pub(crate) use process::never_panics::NEVER_PANICS;
 pub(crate) use process::no_busy_loop::{NO_BUSY_LOOP, steps_max};
 pub(crate) use registry::{
     by_missing, cannot_apply, descriptions, inapplicable, is_liveness, judged_count, judged_words, judging, missing,
-    not_for_kafka, only_for_ours, unjudged,
+    not_for_kafka, not_for_libraries, only_for_ours, present_name, unjudged,
 };
 pub(crate) use step::{ClientResponse, NodeSettings, NodeTime};
 

@@ -71,7 +71,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<voters::voter_changes_are_true::VoterChangesAreTrue>(),
     entry::<voters::quorum_is_described_truly::QuorumIsDescribedTruly>(),
     entry::<clients::clients_are_answered::ClientsAreAnswered>(),
-    entry::<replication::leaders_count_fetches::LeadersCountFetches>(),
+    entry::<replication::commits_are_prompt::CommitsArePrompt>(),
     entry::<timing::timers_are_kept::TimersAreKept>(),
     entry::<timing::requests_are_timely::RequestsAreTimely>(),
     entry::<timing::service_is_steady::ServiceIsSteady>(),
@@ -193,6 +193,19 @@ pub(crate) fn not_for_kafka(property: &str) -> Option<&'static str> {
     descriptions().find(|known| known.name == property)?.not_for_kafka
 }
 
+/// Why a Raft library with its own messages and files is not judged by a property; `None` if it can be.
+pub(crate) fn not_for_libraries(property: &str) -> Option<&'static str> {
+    descriptions().find(|known| known.name == property)?.not_for_libraries
+}
+
+/// The name that a property has today. Stored scenarios, lists and results may have a former one.
+pub(crate) fn present_name(property: &str) -> &str {
+    FORMER_NAMES.iter().find(|(former, _)| *former == property).map_or(property, |(_, present)| present)
+}
+
+/// Each property that a more general one has replaced, with that one.
+const FORMER_NAMES: [(&str, &str); 1] = [("leaders_count_fetches", "commits_are_prompt")];
+
 /// Why a property judges only kraftbed's own core; `None` if it can judge others.
 pub(crate) fn only_for_ours(property: &str) -> Option<&'static str> {
     descriptions().find(|known| known.name == property && known.needs.contains(&Evidence::OURS))?.not_for_kafka
@@ -227,10 +240,25 @@ mod tests {
                 .any(|lacked| property.needs.contains(lacked));
             assert_eq!(
                 property.not_for_kafka.is_some(),
-                lacks || property.name == "limits_are_kept",
+                lacks || ["limits_are_kept", "disk_is_bounded"].contains(&property.name),
                 "{}",
                 property.name
             );
+        }
+    }
+
+    #[test]
+    fn exactly_the_properties_that_cannot_apply_to_a_library_have_a_reason() {
+        let of_library = Evidence::VIEW | Evidence::LOG | Evidence::MESSAGES;
+        for Description { name, not_for_libraries, .. } in descriptions() {
+            assert_eq!(not_for_libraries.is_some(), cannot_apply(name, of_library), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_former_name_leads_to_a_property() {
+        for (former, _) in FORMER_NAMES {
+            assert!(descriptions().any(|property| property.name == present_name(former) && property.name != former));
         }
     }
 

@@ -26,7 +26,7 @@ const ABOUT_SNAPSHOTS: [&str; 7] = [
 ];
 
 /// The same for voters.
-const ABOUT_VOTERS: [&str; 16] = [
+const ABOUT_VOTERS: [&str; 18] = [
     "answered_epoch_ignored",
     "change_before_own_commit",
     "change_not_committed",
@@ -37,12 +37,14 @@ const ABOUT_VOTERS: [&str; 16] = [
     "committed_on_minority",
     "committed_on_minority_in_the_end",
     "joint_change_stays",
+    "member_change_not_requested",
     "old_address_stays",
     "quorum_state_not_static",
     "read_not_confirmed",
     "removed_leader_leads_on",
     "removed_leader_stays",
     "removed_node_rejoins",
+    "resigns_without_reason",
 ];
 
 #[cfg(test)]

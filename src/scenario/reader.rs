@@ -267,7 +267,7 @@ impl<'a> Reader<'a> {
 
     /// The name of a property.
     pub fn property(&self, node: &Node<'a>) -> Result<String, ScenarioError> {
-        let name = self.text(node)?;
+        let name = crate::check::present_name(self.text(node)?);
         if self.properties.contains(&name) {
             return Ok(name.into());
         }

@@ -95,6 +95,9 @@ pub(crate) struct Network {
     pub(super) impaired: Impaired<LinkOf>,
     /// By host: the time of its last reset, or of the arrival of its last delayed packet.
     disturbed_until: Vec<Option<Instant>>,
+    /// By link: the time of its last lost packet, or of the arrival of its last packet that was doubled or later than `prompt_delay`.
+    unreliable_until: Vec<Option<Instant>>,
+    prompt_delay: Duration,
     /// Frames handed to their receiver.
     pub delivered: u64,
     /// The bytes of all frames that were sent.
@@ -176,6 +179,8 @@ impl Network {
             holds: None,
             impaired: Impaired::default(),
             disturbed_until: vec![None; hosts],
+            unreliable_until: vec![None; hosts * hosts],
+            prompt_delay: plan.shortest_settings().election_timeout / disturbances::PROMPT_DELAY_DIVISOR,
             delivered: 0,
             sent_bytes: 0,
         }
@@ -457,6 +462,9 @@ impl Network {
         let at = (world.now + delay).max(lane_state.last);
         lane_state.last = at;
         lane_state.in_flight.push_back(parcel);
+        if at.since(world.now) > self.prompt_delay {
+            self.mark_unreliable((from, to), at);
+        }
         self.schedule(world, at, number, ClusterEvent::Arrive { connection: number, lane: lane as u8 });
     }
 

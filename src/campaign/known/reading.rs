@@ -81,7 +81,8 @@ fn mistake(finding: &ListedFinding) -> Option<String> {
         return Some(format!("no circumstance is called {unknown:?}; {hint}"));
     }
     let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
-    let unknown = finding.violations.iter().find(|symptom| !properties.contains(&symptom.property.as_str()))?;
+    let unknown =
+        finding.violations.iter().find(|symptom| !properties.contains(&check::present_name(&symptom.property)))?;
     let hint = match nearest(&unknown.property, &properties) {
         Some(near) => format!("did you mean {near:?}?"),
         None => "`kraftbed list properties` shows them".to_owned(),

@@ -36,6 +36,9 @@ impl BuiltIn for AnswersAreRight {
             "the simulator answers the clients of another core, and has no producer ids, fencing or search \
              by time",
         ),
+        not_for_libraries: Some(
+            "a library has no Kafka protocol, and `operations_finish` judges its answers in a quiet cluster",
+        ),
         ..Description::SAFETY
     };
 

@@ -268,6 +268,7 @@ impl BuiltIn for KvLinearizable {
         not_for_kafka: Some("its adapter offers appends and reads, and no operations on keys"),
         judges: Subject::History,
         exercised_by: ExercisedBy::KeyOperations,
+        not_for_libraries: Some("an adapter offers appends and reads, which `log_linearizable` judges"),
         ..Description::SAFETY
     };
 

@@ -4,13 +4,19 @@
 //! voters, and the voters that granted e: a majority, the leader among them if it is a voter, each of which (but the leader) granted e on the
 //! wire. For later readers of the log (a tool, a snapshot, an auditor) this record is the only evidence.
 //!
-//! Source: KIP-595, "LeaderChangeMessage".
+//! The entries of a library are opaque. Its leader appends one at once if its log has entries that it has not committed, because
+//! only an entry of its own epoch commits them.
+//!
+//! Source: Raft section 8; KIP-595, "LeaderChangeMessage".
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
+use crate::check::kinds::duties;
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Evidence, Interests, Ledger, Violation};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Ledger, Violation, of_node};
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
 use crate::record::{ControlRecord, RecordBatch};
@@ -21,10 +27,26 @@ pub struct LeaderChangeIsTrue {
     leaders: BTreeMap<Epoch, (ReplicaKey, Vec<ReplicaKey>)>,
     /// The largest epoch whose record was judged: they come in order.
     judged: Option<Epoch>,
+    /// By node: the epoch that a library leads, and the running time at its first step in that role.
+    elected: Vec<(Epoch, Duration)>,
     records: u64,
 }
 
 impl LeaderChangeIsTrue {
+    fn judge_first_entry(&mut self, seen: &Seen<'_>) -> Option<duties::Kind> {
+        let core = seen.core_node().filter(|core| core.state.role == RoleKind::Leader)?;
+        let (leader, (epoch, since)) = (core.state, of_node(&mut self.elected, seen.observation.node));
+        if *epoch != leader.epoch {
+            (*epoch, *since) = (leader.epoch, core.step.running);
+            self.records += 1;
+        }
+        let has_own_entry = core.mirror.log.last().is_some_and(|last| last.epoch == leader.epoch);
+        let is_committed = leader.high_watermark.unwrap_or_default() >= leader.log_end;
+        let (is_due, owed) = (!has_own_entry && !is_committed, core.step.prompt());
+        let is_late = is_due && core.ran_since(*since) > owed && !seen.allows(Allowance::EndAfterDiskError);
+        is_late.then_some(duties::Kind::FirstEntryMissing { epoch: leader.epoch, owed })
+    }
+
     fn judge(&self, ledger: &Ledger, epoch: Epoch, batch: &RecordBatch) -> Result<(), Kind> {
         let records = ControlRecord::parse_batch(batch)
             .map_err(|error| Kind::LeaderChangeUnreadable { epoch, error: error.to_string() })?;
@@ -58,25 +80,34 @@ impl LeaderChangeIsTrue {
 impl BuiltIn for LeaderChangeIsTrue {
     const DESCRIPTION: Description = Description {
         name: "leader_change_is_true",
-        statement: "The first record of an epoch names its leader, the voters, and the voters that granted their \
-                    vote (KIP-595).",
+        statement: "A leader begins its epoch with a record of its own; in Kafka's format, that record names the leader, the \
+                    voters, and the voters that granted their vote (Raft section 8, KIP-595).",
         needs: &[
-            Evidence::ELECTIONS,
-            Evidence::LISTENER,
-            Evidence::WIRE,
-            Evidence::FILES,
             Evidence::ROLE,
             Evidence::EPOCH,
+            Evidence::HIGH_WATERMARK,
+            Evidence::LOG_END,
+            Evidence::MESSAGES,
+            Evidence::LOG,
         ],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION | Interests::APPLIED | Interests::TOLD_LISTENER | Interests::TOLD_VOTERS
+        Interests::ELECTION
+            | Interests::APPLIED
+            | Interests::TOLD_LISTENER
+            | Interests::TOLD_VOTERS
+            | Interests::CORE_STEP
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
+        let of_kafka = Evidence::ELECTIONS | Evidence::LISTENER | Evidence::WIRE | Evidence::FILES;
         let applied = match seen.observation.what {
+            ObservedEvent::CoreStep(_) if !seen.ledger.is_shown(Evidence::FILES) => {
+                return self.judge_first_entry(seen).map_or(Ok(()), |kind| self.doubted(seen, kind));
+            }
+            _ if seen.kinds.overlap(Interests::CORE_STEP) || !seen.ledger.is_shown(of_kafka) => return Ok(()),
             ObservedEvent::Applied { batches, .. } => Some(batches),
             ObservedEvent::AppliedUpTo { .. } => return Ok(()),
             ObservedEvent::ToldApplied { firsts, .. } => Some(firsts),
@@ -153,5 +184,21 @@ mod tests {
         let batches = [crate::check::fixture::batch(0, 2, &[7])];
         let seen = stage.see(1, ObservedEvent::Applied { batches: &batches, end: Offset(1), machine: 0 });
         assert!(seen.unwrap_err().message.starts_with("the first record of epoch 2 cannot be read"));
+    }
+
+    #[test]
+    fn the_leader_of_a_library_appends_an_entry_to_commit_earlier_ones() {
+        use crate::check::fixture::library::library;
+        use crate::check::fixture::mark;
+
+        let leads_with = |last_epoch| {
+            let mut stage = library(LeaderChangeIsTrue::default());
+            stage.node(1).write(&[mark(3, 4, last_epoch)]);
+            stage.leads(1, 3)?;
+            stage.runs_until(1, 10)?;
+            stage.runs_until(1, 36)
+        };
+        leads_with(3).unwrap();
+        assert!(leads_with(2).unwrap_err().message.contains("has appended no entry"));
     }
 }

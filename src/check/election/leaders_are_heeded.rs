@@ -3,31 +3,43 @@
 //! When a node answers BeginQuorumEpoch or EndQuorumEpoch of epoch e without error, it knows the sender as the leader of e,
 //! or has moved to a later epoch. A candidate that goes on campaigning against the winner of its own epoch, or a voter that
 //! ignores the leader's name, would also answer without error, and cost the quorum an election.
+//!
+//! [`appends`] has the rule for a library, whose leader makes itself known by its appends.
+//!
 //! Source: Kafka's `KafkaRaftClient.handleBeginQuorumEpochRequest`, which answers after `maybeTransition`.
+
+mod appends;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
+use crate::check::{BuiltIn, Description, Evidence, Interests, Violation, of_node};
 use crate::raft::message::{ErrorCode, Request};
 
 #[derive(Debug, Default)]
 pub struct LeadersAreHeeded {
+    /// By node.
+    appends: Vec<appends::Appends>,
     answers: u64,
 }
 
 impl BuiltIn for LeadersAreHeeded {
     const DESCRIPTION: Description = Description {
         name: "leaders_are_heeded",
-        statement: "A node that accepts a message of a leader knows it as the leader of that epoch (KIP-595).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::WIRE],
+        statement: "A node that accepts a message of a leader knows it as the leader of that epoch, and a follower answers each \
+                    append, and refuses none that continues its log (Raft figure 2, KIP-595).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::MESSAGES],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION_MESSAGE
+        Interests::ELECTION_MESSAGE | Interests::CORE_STEP | Interests::SENDS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
+        if !seen.ledger.is_shown(Evidence::WIRE) {
+            let found = of_node(&mut self.appends, seen.observation.node).observe(seen, &mut self.answers);
+            return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
+        }
         let ObservedEvent::Answered { request, response } = seen.observation.what else { return Ok(()) };
         let (epoch, leader) = match request {
             Request::BeginQuorumEpoch(begin) => (begin.epoch, begin.leader),

@@ -104,6 +104,7 @@ impl BuiltIn for LeadershipAnnouncedOnce {
             Evidence::LEADER,
             Evidence::HIGH_WATERMARK,
         ],
+        not_for_libraries: Some("Raft does not say when a library tells its application of a leader"),
         ..Description::SAFETY
     };
 

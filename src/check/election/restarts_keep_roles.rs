@@ -104,6 +104,7 @@ impl BuiltIn for RestartsKeepRoles {
             Evidence::VOTE,
             Evidence::LOG_END,
         ],
+        not_for_libraries: Some("Raft stores no role, and `recovery_keeps_durable` judges the epoch and the vote"),
         ..Description::SAFETY
     };
 

@@ -7,16 +7,19 @@
 //! answered, and how far it can be, by all fetches that it has sent in this epoch. A fetch that was sent earlier and arrives later takes
 //! back what the leader knew: it could come from a voter that has lost its disk.
 //!
-//! Source: KIP-595, EndQuorumEpoch: `PreferredSuccessors`.
+//! The leader of a library names its successor by the order `timeout_now`, and is judged by the acknowledgements that have reached it.
+//!
+//! Source: Raft thesis 3.10; KIP-595, EndQuorumEpoch: `PreferredSuccessors`.
 
 use litemap::LiteMap;
 
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
+use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{EndQuorumEpochRequest, ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
+use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
@@ -117,22 +120,38 @@ impl SuccessorsAreRanked {
     }
 }
 
+/// The violation, if another voter has acknowledged more to a library's leader than the successor.
+fn ordered_behind(seen: &Seen<'_>, successor: usize) -> Option<Kind> {
+    let core = seen.core_node().filter(|core| core.state.role == RoleKind::Leader)?;
+    let (epoch, id) = (core.state.epoch, |node: usize| ReplicaId(node as u32));
+    let matched = |node| core.mirror.heard_from(ReplicaKey::of(id(node)), epoch).map(|heard| heard.matched).max();
+    let successor_offset = matched(successor);
+    let ahead = core.other_voters().find(|&voter| matched(voter) > successor_offset.or(Some(Offset::ZERO)))?;
+    let (successor_node, ahead_node, ahead_offset) = (id(successor), id(ahead), matched(ahead));
+    Some(Kind::SuccessorBehind { epoch, successor_node, successor_offset, ahead_node, ahead_offset })
+}
+
 impl BuiltIn for SuccessorsAreRanked {
     const DESCRIPTION: Description = Description {
         name: "successors_are_ranked",
         statement: "A leader that leaves names a successor that no other voter is ahead of (KIP-595, \
                     EndQuorumEpoch).",
-        needs: &[Evidence::WIRE],
+        needs: &[Evidence::MESSAGES],
+        exercised_by: ExercisedBy::Handovers,
         ..Description::LIVENESS
     };
 
     fn interests(&self) -> Interests {
-        Interests::ASKED | Interests::ANSWERED | Interests::DELIVERED
+        Interests::ASKED | Interests::ANSWERED | Interests::DELIVERED | Interests::TRANSFER
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         match seen.observation.what {
             ObservedEvent::Asked { request: Request::Fetch(fetch) } => self.on_fetch(fetch),
+            ObservedEvent::OrdersCampaign { successor } => {
+                self.judged += 1;
+                return ordered_behind(seen, successor).map_or(Ok(()), |kind| self.doubted(seen, kind));
+            }
             ObservedEvent::Delivered(delivery) => self.on_arrival(delivery),
             ObservedEvent::Answered { request: Request::Fetch(fetch), response } => self.on_answer(fetch, response),
             ObservedEvent::Asked { request: Request::EndQuorumEpoch(end) } => {
@@ -251,5 +270,15 @@ mod tests {
         stage.ask(1, &fetch(1, 4)).unwrap();
         answered(&mut stage, 4);
         stage.ask(0, &end(2, &[2, 1])).unwrap_err();
+    }
+
+    #[test]
+    fn a_library_orders_the_voter_with_the_longest_log() {
+        let mut stage = crate::check::fixture::library::library(SuccessorsAreRanked::default());
+        for (voter, end) in [(1, 3), (2, 2)] {
+            stage.deliver(0, voter, 2, Content::Match(Offset(end))).unwrap();
+        }
+        stage.see(0, ObservedEvent::OrdersCampaign { successor: 1 }).unwrap();
+        assert!(stage.see(0, ObservedEvent::OrdersCampaign { successor: 2 }).is_err());
     }
 }

@@ -179,6 +179,7 @@ impl BuiltIn for VotesAreEarnedBack {
         not_for_kafka: Some(
             "it is a rule of kraftbed's own node; Raft and KIP-595 assume that a voter never loses its disk",
         ),
+        not_for_libraries: Some("Raft assumes that a voter never loses its durable files"),
         ..Description::SAFETY
     };
 

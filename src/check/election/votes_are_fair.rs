@@ -18,7 +18,12 @@
 //! has resigned. `handover_is_prompt` reports it where it costs the first successor its election. Such a core may also count an
 //! epoch that it has won and written no record of.
 //!
-//! Source: KIP-595, KIP-996.
+//! A library has three more reasons: one of the two is no voter, its disk has failed, or it has the habit `leases` and knows any
+//! leader. [`ballots`] pairs its responses with their requests.
+//!
+//! Source: Raft figure 2 (RequestVote), KIP-595, KIP-996.
+
+mod ballots;
 
 use litemap::LiteMap;
 
@@ -39,6 +44,8 @@ pub struct VotesAreFair {
     withheld: LiteMap<usize, Epoch>,
     /// For each node, the last install of its running process.
     installs: LiteMap<usize, Install>,
+    /// For each node, the unanswered requests of its running process, if they have labels.
+    ballots: Vec<Vec<ballots::Ballot>>,
     judged: u64,
 }
 
@@ -56,22 +63,27 @@ struct Install {
 impl BuiltIn for VotesAreFair {
     const DESCRIPTION: Description = Description {
         name: "votes_are_fair",
-        statement: "A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote \
-                    without a reason (KIP-595, KIP-996).",
+        statement: "A voter grants no pre-vote to a log that is behind its own, and refuses or ignores no pre-vote or vote \
+                    without a reason (Raft figure 2, KIP-595, KIP-996).",
         needs: &[
-            Evidence::ELECTIONS,
-            Evidence::WIRE,
-            Evidence::FILES,
             Evidence::ROLE,
             Evidence::EPOCH,
+            Evidence::LEADER,
             Evidence::VOTE,
             Evidence::LOG_END,
+            Evidence::MESSAGES,
+            Evidence::LOG,
         ],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED | Interests::SNAPSHOT_NOTED
+        Interests::ELECTION_MESSAGE
+            | Interests::ELECTION
+            | Interests::STARTED
+            | Interests::SNAPSHOT_NOTED
+            | Interests::CORE_STEP
+            | Interests::SENDS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
@@ -85,6 +97,9 @@ impl BuiltIn for VotesAreFair {
                 self.installs.remove(&node);
             }
             ObservedEvent::SnapshotNoted(note) => self.follow_install(seen, note),
+            _ if !seen.ledger.is_shown(Evidence::WIRE) => return self.follow_ballots(seen),
+            // A core with Kafka's messages keeps Kafka's rules for votes only if it says so.
+            _ if !seen.ledger.is_shown(Evidence::ELECTIONS | Evidence::FILES) => {}
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
             ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. }
                 if !seen.allows(Allowance::RefusalAfterResignation) =>
@@ -92,7 +107,9 @@ impl BuiltIn for VotesAreFair {
                 self.resigned.insert(node, end.epoch);
             }
             ObservedEvent::Answered { request: Request::Vote(asked), response } => {
-                return self.judge(seen, asked, response).map_or(Ok(()), |kind| self.violated(seen, kind));
+                let Some(fault) = self.fault_in(seen, asked, response) else { return Ok(()) };
+                self.judged += 1;
+                return fault.map_or(Ok(()), |kind| self.violated(seen, kind));
             }
             _ => {}
         }
@@ -116,7 +133,8 @@ impl VotesAreFair {
         }
     }
 
-    fn judge(&mut self, seen: &Seen<'_>, asked: &VoteRequest, response: &Response) -> Option<Kind> {
+    /// The violation that this answer is, if any; `None` if the answer cannot be judged.
+    fn fault_in(&self, seen: &Seen<'_>, asked: &VoteRequest, response: &Response) -> Option<Option<Kind>> {
         let node = seen.observation.node;
         let (state, candidate_node, epoch) = (seen.state()?, asked.candidate?.id, asked.epoch);
         let own = log_end(seen)?;
@@ -124,16 +142,15 @@ impl VotesAreFair {
         let earlier = install.map_or(own, |install| install.replaced);
         let theirs = (asked.last_epoch?, asked.last_offset?);
         if response.epoch < epoch {
-            return Some(Kind::CandidateEpochIgnored { epoch, candidate_node, own_epoch: response.epoch });
+            return Some(Some(Kind::CandidateEpochIgnored { epoch, candidate_node, own_epoch: response.epoch }));
         }
         if state.log_end != own.1 || state.flushed != own.1 {
             return None;
         }
-        self.judged += 1;
         if response.body == (ResponseBody::Vote { granted: true }) {
             let (end_offsets, last_epochs) = ([theirs.1, own.1], [theirs.0, own.0]);
             let kind = Kind::PreVoteForShorterLog { epoch, candidate_node, end_offsets, last_epochs };
-            return (asked.pre_vote && theirs < own.min(earlier)).then_some(kind);
+            return Some((asked.pre_vote && theirs < own.min(earlier)).then_some(kind));
         }
         let has_reason = match asked.pre_vote {
             true => response.leader.is_some() && self.resigned.get(&node) != Some(&epoch),
@@ -142,10 +159,11 @@ impl VotesAreFair {
         let own = (seen.ledger.node(node)?.empty_epochs_at(own.1).fold(own.0, Epoch::max), own.1).max(earlier);
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
         let mirror = seen.ledger.node(node)?;
-        let is_static = asked.voter.is_none_or(|voter| voter.directory.is_none());
+        let is_static =
+            asked.voter.is_none_or(|voter| voter.directory.is_none()) && seen.ledger.is_shown(Evidence::WIRE);
         let is_stranger = is_static && !(mirror.is_listed() && mirror.voters.lists(asked.candidate?));
         let is_unfair = !has_reason && !is_stranger && theirs >= own && self.withheld.get(&node) < Some(&epoch);
-        is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
+        Some(is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what }))
     }
 }
 
@@ -160,7 +178,9 @@ fn is_free_for(seen: &Seen<'_>, voter: &State, asked: &VoteRequest) -> bool {
     let candidate = asked
         .candidate
         .map(|key| if seen.allows(Allowance::RefusalByDirectory) { key } else { ReplicaKey::of(key.id) });
-    voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == candidate)
+    let has_vote_left =
+        voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == candidate);
+    has_vote_left || voter.epoch < asked.epoch
 }
 
 #[cfg(test)]

@@ -186,12 +186,14 @@ kinds! { on node;
                 `appends_in_flight`."]
         [remedy: "node {node} sends further entries only after an acknowledgement of node {follower_node}"]
 
-    // leaders_count_fetches
+    // commits_are_prompt
     CommitMissed "commit_missed" { offset: Offset, epoch: Epoch, holders: usize, voters: usize }
         ("node {node} leads epoch {epoch} and knows that {holders} of {voters} voters have offset {offset} on disk, but has not committed it")
         [rule: "A leader commits a record of its epoch as soon as it knows that a majority of the voters has that \
                 record on disk."]
         [remedy: "node {node} raises its high watermark in the step in which it learns of the majority"]
+
+    // quorum_is_described_truly
     ProgressWrong "progress_wrong" { voter_node: ReplicaId, field: &'static str, found: String, owed: String }
         ("node {node} reports {found} as the {field} of node {voter_node}; according to that node's fetches it is {owed}")
         [rule: "The offsets and times that a leader reports for a voter in DescribeQuorum agree with the fetches of \

@@ -23,6 +23,9 @@ impl BuiltIn for MemoryIsBounded {
                     for ever (Kafka's BatchAccumulator).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("an adapter does not tell which records and requests its core keeps in memory"),
+        not_for_libraries: Some(
+            "an adapter does not tell what its core keeps in memory, and `clients_are_answered` finds forgotten calls",
+        ),
         ..Description::SAFETY
     };
 

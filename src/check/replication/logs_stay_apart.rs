@@ -22,6 +22,7 @@ impl BuiltIn for LogsStayApart {
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka tells quorums apart only by their cluster ids"),
         exercised_by: ExercisedBy::WrongDisks,
+        not_for_libraries: Some("Raft assumes that a node never starts on the disk of another cluster"),
         ..Description::SAFETY
     };
 

@@ -10,6 +10,9 @@
 //!   busy loop. That loop is too slow for `no_busy_loop`, because each turn takes a round trip.
 //! - A follower asks for the next chunk of a snapshot when it has written the last one, and fetches nothing during an install (R17).
 //!
+//! Those are the rules of kraftbed's own network client. Another core asks only its voters for votes, and an append of a library
+//! names the epoch that the entry before it has in the leader's log.
+//!
 //! Source: Kafka's `RequestManager`; KIP-853 and KIP-1166 (the fields).
 
 use std::time::Duration;
@@ -17,12 +20,15 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::check::event::{Observation, ObservedEvent, Seen};
+use crate::check::kinds::duties;
 use crate::check::kinds::replication::Kind;
+use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::check::step::Outbound;
 use crate::check::{BuiltIn, Description, Evidence, Interests, Violation};
-use crate::ids::ReplicaKey;
+use crate::ids::{Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::SnapshotNote;
+use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
@@ -60,13 +66,9 @@ struct Series {
 impl BuiltIn for RequestsKeepRules {
     const DESCRIPTION: Description = Description {
         name: "requests_keep_rules",
-        statement: "A node's requests to its peers are complete, travel alone on their connection, and are not \
-                    repeated without a pause (RequestManager, KIP-853).",
-        needs: &[Evidence::OURS],
-        not_for_kafka: Some(
-            "its limits on connections and its demand for optional fields are those of kraftbed's own \
-             network client",
-        ),
+        statement: "A node's requests are complete and true, and go to the right peers; with Kafka's messages they travel alone on \
+                    their connection, and are not repeated without a pause (Raft figure 2, RequestManager, KIP-853).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::MESSAGES, Evidence::LOG],
         ..Description::SAFETY
     };
 
@@ -76,11 +78,17 @@ impl BuiltIn for RequestsKeepRules {
             | Interests::CHUNK_REQUESTED
             | Interests::SNAPSHOT_NOTED
             | Interests::CHANGE
+            | Interests::SENDS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Observation { node, what, .. } = *seen.observation;
         match what {
+            ObservedEvent::Sends(message) => {
+                self.requests += u64::from(message.is_vote_request() || message.kind == MessageKind::AppendRequest);
+                return fault_of_core(seen, message).map_or(Ok(()), |kind| self.doubted(seen, kind));
+            }
+            _ if !seen.ledger.is_shown(Evidence::OURS) => {}
             ObservedEvent::Outbound { connection, what } => {
                 return self.follow(seen, connection, what).or_else(|kind| self.violated(seen, kind));
             }
@@ -107,6 +115,27 @@ impl BuiltIn for RequestsKeepRules {
 
     fn exercised(&self) -> u64 {
         self.requests
+    }
+}
+
+/// A message that leaves after its sender has changed its role is not judged.
+fn fault_of_core(seen: &Seen<'_>, message: &RaftMessage) -> Option<duties::Kind> {
+    let core = seen.core_node()?;
+    let epoch = message.epoch.filter(|&epoch| epoch == core.state.epoch)?;
+    match (core.state.role, message.kind) {
+        (RoleKind::Candidate, MessageKind::VoteRequest) => {
+            let is_voter = core.mirror.voters().find(ReplicaId(message.peer as u32)).is_some();
+            (!is_voter && !core.has_waiting_change())
+                .then_some(duties::Kind::NonvoterAsked { epoch, asked_node: message.peer })
+        }
+        (RoleKind::Leader, MessageKind::AppendRequest) => {
+            let (offset, named_epoch) = (Offset(message.from?.0.checked_sub(1)?), message.last_epoch?);
+            let entry_epoch = core.mirror.log.at(offset)?.epoch;
+            let follower_node = message.peer;
+            let kind = duties::Kind::AppendMisnamesEntry { epoch, follower_node, offset, named_epoch, entry_epoch };
+            (named_epoch != entry_epoch).then_some(kind)
+        }
+        _ => None,
     }
 }
 
@@ -331,5 +360,18 @@ mod tests {
         sends(&mut stage, keyed(0), 1).unwrap();
         assert!(sends(&mut stage, keyed(0), 1).unwrap_err().message.contains("last request has no answer"));
         assert!(sends(&mut connected(), key(0), 1).unwrap_err().message.contains("its directory id"));
+    }
+
+    #[test]
+    fn the_requests_of_a_library_agree_with_its_log() {
+        use crate::check::fixture::library::{appends, asks, library};
+
+        let mut stage = library(RequestsKeepRules::default());
+        stage.sends(0, appends(1, 2..3)).unwrap();
+        let misnamed = RaftMessage { last_epoch: Some(crate::ids::Epoch(1)), ..appends(1, 2..3) };
+        assert!(stage.sends(0, misnamed).unwrap_err().message.ends_with("its log has epoch 2 there"));
+        stage.is(1, RoleKind::Candidate, 3).unwrap();
+        stage.sends(1, asks(2, 3, (3, 2))).unwrap();
+        assert!(stage.sends(1, asks(3, 3, (3, 2))).unwrap_err().message.contains("which is no voter"));
     }
 }

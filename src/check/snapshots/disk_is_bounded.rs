@@ -4,10 +4,11 @@
 //! same process names the next one. With cleaning, too much is more than the retention in size or in age, with
 //! two snapshots at least. Without, it is more than two snapshots. A snapshot may stay for two fetch timeouts after a
 //! request (R14). `interval` judges when snapshots are taken, and `retention` the files that must stay, and those that
-//! a start must remove.
+//! a start must remove. A library cleans by rules of its own, and `growth` demands only its snapshots.
 //!
 //! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
 
+mod growth;
 mod interval;
 mod retention;
 
@@ -29,6 +30,8 @@ pub(crate) struct DiskIsBounded {
     processes: Vec<(Unsaved, Retention)>,
     /// By node: whether its last start has met damage. That start repairs the log, and does not clean it.
     has_met_damage: Vec<bool>,
+    /// By node.
+    cores: Vec<growth::Growth>,
     judged: u64,
 }
 
@@ -37,7 +40,7 @@ impl BuiltIn for DiskIsBounded {
         name: "disk_is_bounded",
         statement: "A node takes snapshots as often as its settings say, and removes its oldest files when they exceed the \
                     retention, also at its start, and no earlier (KIP-630).",
-        needs: &[Evidence::OURS],
+        needs: &[Evidence::SNAPSHOTS, Evidence::LOG],
         not_for_kafka: Some("Kafka cleans on a timer, and does not tell which snapshots its followers need"),
         exercised_by: ExercisedBy::Snapshots,
         ..Description::SAFETY
@@ -52,9 +55,19 @@ impl BuiltIn for DiskIsBounded {
             | Interests::DOWN
             | Interests::STARTED
             | Interests::DAMAGE
+            | Interests::CORE_STEP
+            | Interests::DIGEST
+            | Interests::SNAPSHOT_STORED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
+        if !seen.ledger.is_shown(Evidence::FILES) {
+            let found = of_node(&mut self.cores, seen.observation.node).observe(seen, &mut self.judged);
+            return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
+        }
+        if !seen.ledger.is_shown(Evidence::OURS) {
+            return Ok(());
+        }
         let ObservedEvent::Stored(stored) = seen.observation.what else {
             return self.follow(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
         };

@@ -2,6 +2,10 @@
 //!
 //! If the follower got the newest one, replacing each disk in turn would leave only the newest records. Once the follower has begun a download
 //! in an epoch, the leader may offer later snapshots, because the follower must catch up in the end (R15).
+//!
+//! Kafka offers its newest snapshot, and a library has only that. [`needs`] has the rule for them.
+
+mod needs;
 
 use std::collections::BTreeSet;
 
@@ -19,6 +23,8 @@ pub(crate) struct RetainedRecordsSurvive {
     processes: Vec<Process>,
     /// The replicas that have requested a snapshot, with the epoch.
     downloads: BTreeSet<(ReplicaId, Epoch)>,
+    /// By node.
+    cores: Vec<needs::Needs>,
     judged: u64,
 }
 
@@ -33,10 +39,9 @@ struct Process {
 impl BuiltIn for RetainedRecordsSurvive {
     const DESCRIPTION: Description = Description {
         name: "retained_records_survive",
-        statement: "A leader offers its oldest snapshot first, so that a new or emptied node gets the retained records (KIP-630 \
-                    leaves this choice to the leader).",
-        needs: &[Evidence::OURS],
-        not_for_kafka: Some("Kafka offers its newest snapshot, because no client reads the older records of its log"),
+        statement: "A leader sends a snapshot only to a follower that needs one; kraftbed's own leader offers its oldest one first, \
+                    so that the follower gets the retained records (Raft section 7, KIP-630).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::MESSAGES, Evidence::SNAPSHOTS],
         exercised_by: ExercisedBy::Cleaning,
         ..Description::SAFETY
     };
@@ -48,11 +53,18 @@ impl BuiltIn for RetainedRecordsSurvive {
             | Interests::SNAPSHOT_NOTED
             | Interests::FILE_OPERATION
             | Interests::DOWN
+            | Interests::CORE_STEP
+            | Interests::SENDS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let process = of_node(&mut self.processes, seen.observation.node);
         match seen.observation.what {
+            ObservedEvent::CoreStep(_) | ObservedEvent::Sends(_) => {
+                let found = of_node(&mut self.cores, seen.observation.node).observe(seen, &mut self.judged);
+                return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
+            }
+            _ if !seen.ledger.is_shown(Evidence::OURS) => {}
             ObservedEvent::Down { .. } => *process = Process::default(),
             ObservedEvent::Step(step) => process.is_writing = step.is_writing,
             ObservedEvent::SnapshotNoted(&(SnapshotNote::Saved { id, .. } | SnapshotNote::Installed { id, .. })) => {

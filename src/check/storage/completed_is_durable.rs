@@ -27,6 +27,9 @@ impl BuiltIn for CompletedIsDurable {
             "an adapter writes single file operations, and does not tell which of them its core counts as \
              complete",
         ),
+        not_for_libraries: Some(
+            "an adapter writes single file operations, and `said_only_durable` judges what its core relies on",
+        ),
         ..Description::SAFETY
     };
 

@@ -28,6 +28,9 @@ impl BuiltIn for DamageCostsNoRecord {
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka cuts its log at the first damaged record"),
         judges: Subject::Steps,
+        not_for_libraries: Some(
+            "the simulator damages no synced byte of a library, because Raft assumes that there is none",
+        ),
         ..Description::SAFETY
     };
 

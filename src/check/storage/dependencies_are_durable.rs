@@ -37,6 +37,9 @@ impl BuiltIn for DependenciesAreDurable {
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka's recovery relies on other orders of its files"),
         judges: Subject::Steps,
+        not_for_libraries: Some(
+            "the judge cannot read a library's files, and `recovery_keeps_durable` judges what survives",
+        ),
         ..Description::SAFETY
     };
 

@@ -94,6 +94,7 @@ impl BuiltIn for FilesAreInOrder {
             "it demands the segment sizes and the recovery point of kraftbed's own log, and no task that is \
              left for later",
         ),
+        not_for_libraries: Some("a library's files have a layout of their own"),
         ..Description::SAFETY
     };
 

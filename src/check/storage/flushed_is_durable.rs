@@ -21,6 +21,9 @@ impl BuiltIn for FlushedIsDurable {
         statement: "A replica counts a record as flushed only if it would survive a power loss (Raft, figure 2).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("a view has no fact for the offset that the core counts as flushed"),
+        not_for_libraries: Some(
+            "a view has no fact for the flushed offset, and `said_only_durable` judges the acknowledgements",
+        ),
         ..Description::SAFETY
     };
 

@@ -15,7 +15,11 @@
 //!
 //! A request that is never repeated costs nothing on a healthy network. After a lost message it costs a whole timeout.
 //!
+//! The network client of another core adds waits of its own. [`followers`] has its wider limits.
+//!
 //! Source: Kafka's `RequestManager`, and the `poll` of each state in `KafkaRaftClient`.
+
+mod followers;
 
 use std::cmp::Ordering;
 use std::time::Duration;
@@ -39,6 +43,7 @@ use crate::time::Instant;
 pub struct RequestsAreTimely {
     /// By dense number.
     nodes: Vec<Requests>,
+    cores: Vec<followers::Followers>,
     roles: u64,
 }
 
@@ -74,24 +79,38 @@ struct Owed {
 impl BuiltIn for RequestsAreTimely {
     const DESCRIPTION: Description = Description {
         name: "requests_are_timely",
-        statement: "A node sends the requests of its role when they are due, and repeats them until they are \
-                    answered (RequestManager).",
-        needs: &[Evidence::OURS],
-        not_for_kafka: Some(
-            "it needs the exact time at which each request is due, and another core's network client adds \
-             waits of its own",
-        ),
+        statement: "A node sends the messages of its role when they are due: a candidate asks every voter, and a leader leaves \
+                    out no follower (Raft figure 2, Kafka's RequestManager).",
+        needs: &[
+            Evidence::ROLE,
+            Evidence::EPOCH,
+            Evidence::HIGH_WATERMARK,
+            Evidence::LOG_END,
+            Evidence::MESSAGES,
+            Evidence::LOG,
+        ],
         judges: Subject::Steps,
         ..Description::LIVENESS
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::VOTERS
+        Interests::STEP
+            | Interests::NOTED
+            | Interests::OUTBOUND
+            | Interests::VOTERS
+            | Interests::CORE_STEP
+            | Interests::SENDS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
-        let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
+        if seen.kinds.overlap(Interests::CORE_STEP | Interests::SENDS) {
+            let found = of_node(&mut self.cores, node).observe(seen, &mut self.roles);
+            return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
+        }
+        let Some(mirror) = seen.ledger.node(node).filter(|_| seen.ledger.is_shown(Evidence::OURS)) else {
+            return Ok(());
+        };
         let requests = of_node(&mut self.nodes, node);
         match (seen.observation.what, mirror.state) {
             (ObservedEvent::Step(_), None) => *requests = Requests::default(),

@@ -25,6 +25,7 @@ impl BuiltIn for KeysAreNotReused {
         needs: &[Evidence::OURS],
         not_for_kafka: Some("it is a rule of kraftbed's own node; in Kafka the operator chooses the directory id"),
         exercised_by: ExercisedBy::VoterChanges,
+        not_for_libraries: Some("a library's members have no directory ids, and never lose their disks"),
         ..Description::SAFETY
     };
 

@@ -4,10 +4,12 @@
 //! with this key, and not behind its last fetch before the request. Only a replica that has fetched has a time of its last fetch, and only
 //! one that has caught up has a time for that.
 //!
-//! An operator decides by these numbers whether a voter may be added or stopped. `leaders_count_fetches` judges the exact times of
+//! An operator decides by these numbers whether a voter may be added or stopped. [`fetch_times`] judges the exact times of
 //! kraftbed's own node.
 //!
 //! Source: KIP-595 and KIP-836 (DescribeQuorum).
+
+mod fetch_times;
 
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
@@ -24,6 +26,8 @@ use crate::sort::Sort;
 pub(crate) struct QuorumIsDescribedTruly {
     /// By node, from the arrival of a request to the next response.
     owed: Vec<Option<Vec<Fetched>>>,
+    /// By node.
+    times: Vec<fetch_times::FetchTimes>,
     responses: u64,
 }
 
@@ -43,17 +47,30 @@ impl BuiltIn for QuorumIsDescribedTruly {
         needs: &[Evidence::WIRE, Evidence::FILES, Evidence::VIEW],
         judges: Subject::Steps,
         exercised_by: ExercisedBy::VoterChanges,
+        not_for_libraries: Some("a library has no DescribeQuorum"),
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::DESCRIBE | Interests::DELIVERED
+        Interests::DESCRIBE
+            | Interests::DELIVERED
+            | Interests::STEP
+            | Interests::PROGRESS
+            | Interests::ELECTION
+            | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let (Some(mirror), Some(state)) = (seen.ledger.node(seen.observation.node), seen.state()) else {
             return Ok(());
         };
+        if !seen.kinds.overlap(Interests::DESCRIBE | Interests::DELIVERED) {
+            let is_judged = state.role == RoleKind::Leader && seen.ledger.is_shown(Evidence::OURS);
+            let times = is_judged.then(|| of_node(&mut self.times, seen.observation.node));
+            return times
+                .and_then(|it| it.observe(seen, mirror, &state))
+                .map_or(Ok(()), |kind| self.violated(seen, kind));
+        }
         let owed = of_node(&mut self.owed, seen.observation.node);
         match seen.observation.what {
             ObservedEvent::DescribeArrived => _ = owed.get_or_insert_with(|| fetched_so_far(mirror, &state)),

@@ -30,6 +30,7 @@ impl BuiltIn for RecordedAddressesAreRight {
                     (KIP-853, KAFKA-20661).",
         needs: &[Evidence::FILES, Evidence::MEMBERS, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::VoterChanges,
+        not_for_libraries: Some("the addresses in a library's entries are opaque"),
         ..Description::SAFETY
     };
 

@@ -6,7 +6,11 @@
 //!   fetch. For kraftbed's own leader that must be recent.
 //! - Without auto join, a node asks to be added only to replace its former key (R24). Once it has been a voter, a removal is final.
 //!
+//! A library lets its application decide when a node has caught up. [`members`] has the first rule for it.
+//!
 //! Source: KIP-853; Kafka's `AddVoterHandler` and `LeaderState.isReplicaCaughtUp`.
+
+mod members;
 
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
@@ -23,6 +27,8 @@ pub(crate) struct VoterChangesHaveReasons {
     nodes: Vec<Process>,
     /// The number of voter records that were judged.
     records: usize,
+    /// By dense number, and the records that were judged with them.
+    libraries: (Vec<members::MemberRequests>, u64),
 }
 
 #[derive(Debug, Default)]
@@ -47,17 +53,34 @@ impl BuiltIn for VoterChangesHaveReasons {
         name: "voter_changes_have_reasons",
         statement: "A leader changes the voters only as a request says, and adds only a replica that has caught up. A removed \
                     node stays out (KIP-853).",
-        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        needs: &[
+            Evidence::MEMBERS,
+            Evidence::MESSAGES,
+            Evidence::ROLE,
+            Evidence::EPOCH,
+            Evidence::HIGH_WATERMARK,
+            Evidence::LOG_END,
+        ],
         judges: Subject::Steps,
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::CHANGE | Interests::VOTERS | Interests::HIGH_WATERMARK | Interests::DOWN
+        Interests::CHANGE
+            | Interests::VOTERS
+            | Interests::HIGH_WATERMARK
+            | Interests::DOWN
+            | Interests::CORE_STEP
+            | Interests::CALL
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
+        if !seen.ledger.is_shown(Evidence::FILES | Evidence::WIRE) {
+            let (requests, judged) = &mut self.libraries;
+            let found = of_node(requests, seen.observation.node).observe(seen, judged);
+            return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
+        }
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let process = of_node(&mut self.nodes, seen.observation.node);
         // A static list admits every key, also a new one that has yet to replace the former.
@@ -95,7 +118,7 @@ impl BuiltIn for VoterChangesHaveReasons {
     }
 
     fn exercised(&self) -> u64 {
-        self.records as u64
+        self.records as u64 + self.libraries.1
     }
 }
 

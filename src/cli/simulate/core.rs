@@ -31,6 +31,7 @@ use crate::sim::adapter_protocol::CoreError;
 use crate::sim::adapter_protocol::answer::Prevented;
 use crate::sim::adapter_protocol::core::is_misfit;
 use crate::sim::adapter_protocol::declared::Promise;
+use crate::sim::adapter_protocol::features::Feature;
 use crate::sim::adapter_protocol::turns::wait;
 use crate::text::plain::{self, counted};
 
@@ -229,6 +230,11 @@ fn gains(core: &str) -> Vec<String> {
     ];
     let open = checks.into_iter().filter(|(promise, needs, _)| shown.has(*needs) && !declared.may_promise(*promise));
     lines.extend(open.map(|(promise, _, gain)| format!("add     the promise `{}` for {gain}", promise.name())));
+    if shown.has(Evidence::MESSAGES) && !shown.has(Evidence::WIRE) && !declared.features.contains(&Feature::Habits) {
+        lines.push(
+            "add     the feature `habits` for failures in place of warnings when a step that is due is late".to_owned(),
+        );
+    }
     lines
 }
 

@@ -85,11 +85,13 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;
         return Ok(Exit::Passed);
     }
-    for ListEntry { about, family, name, needs, not_for_kafka, step } in entries {
+    for ListEntry { about, family, name, needs, not_for_kafka, not_for_libraries, step } in entries {
         let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
         let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
         let reason =
             not_for_kafka.map(|reason| format!(" Not checked for Kafka's Raft client: {reason}.")).unwrap_or_default();
+        let reason =
+            reason + &not_for_libraries.map(|why| format!(" Not for Raft libraries: {why}.")).unwrap_or_default();
         say(match arguments.what {
             What::Scenarios if !arguments.verbose => in_one_line(format!("{:<width$}", plain::line(name)), &about),
             What::Faults => format!("{name:<width$} {:<8} {about}{step}", family.unwrap_or("-")),
@@ -114,7 +116,9 @@ fn entry(name: &str, about: &str) -> ListEntry {
 }
 
 fn property((name, statement): (&str, &str)) -> ListEntry {
-    ListEntry { not_for_kafka: check::not_for_kafka(name).map(str::to_owned), ..entry(name, statement) }
+    let not_for_kafka = check::not_for_kafka(name).map(str::to_owned);
+    let not_for_libraries = check::not_for_libraries(name).map(str::to_owned);
+    ListEntry { not_for_kafka, not_for_libraries, ..entry(name, statement) }
 }
 
 fn fault(kind: Fault) -> ListEntry {

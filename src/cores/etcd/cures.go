@@ -49,6 +49,8 @@ type cures struct {
 	demotion struct{ index, term uint64 }
 	// The term in which this node has first ignored an unknown voter, since it last had a leader.
 	usedUpTerm uint64
+	// Whether the workaround has turned pre-votes on.
+	asksForPreVotes bool
 	// Whether this leader has been transferring its leadership in the present joint configuration.
 	hasTransferred bool
 }
@@ -171,6 +173,11 @@ func (n *node) learnDemotion() {
 func (n *node) noticeNewVoter(received *pb.Message) {
 	kind, term, status := get(received.Type), get(received.Term), n.core.BasicStatus()
 	own := get(status.Term)
+	// This node's pre-votes tell no voter its term, so every candidate must learn that term from a refusal.
+	if n.cures.asksForPreVotes && kind == pb.MsgVote && term < own {
+		received.Type = set(pb.MsgPreVote) // The library refuses this aloud, and would ignore the vote request.
+		return
+	}
 	isUsedUp := kind == pb.MsgVote && term <= own || term < own && !n.settings.IsOn("check_quorum")
 	isOutdated := isVoter(n.members, status.ID) && !isVoter(n.members, get(received.From))
 	if !isUsedUp || !isOutdated || status.Lead != raft.None || n.settings.IsOn("pre_vote") || !hasField(preVoteField) {
@@ -183,8 +190,9 @@ func (n *node) noticeNewVoter(received *pb.Message) {
 		return
 	}
 	*(*bool)(n.field(preVoteField).Addr().UnsafePointer()) = true
-	if kind == pb.MsgVote && term < own {
-		received.Type = set(pb.MsgPreVote) // The library refuses this aloud, and would ignore the vote request.
+	if !n.cures.asksForPreVotes {
+		n.cures.asksForPreVotes = true
+		n.noticeNewVoter(received)
 	}
 }
 

@@ -24,7 +24,7 @@ func hello() map[string]any {
 		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
 		"features": strings.Fields(`log entries labels snapshots members members_when_applied joint_changes joins background_syncs resets
-			settings promises limits cures deployed`),
+			settings promises habits limits cures deployed`),
 		"cures": declaredCures(),
 		"settings": map[string]any{
 			"pre_vote": flag, "check_quorum": flag, "joint_always": flag,
@@ -41,6 +41,9 @@ func hello() map[string]any {
 			"uncommitted_bytes": uncommittedBytesMax,
 		},
 		"limits": map[string]string{"appends_in_flight": "inflight_messages"},
+		"habits": map[string][]string{
+			"leases": {"check_quorum"}, "unprompted_campaigns": {"stray_calls", "suspects_leader"}, "early_snapshots": {"stray_calls"},
+		},
 		"promises": map[string][]string{
 			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
 			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {}, "applies_before_campaign": {},

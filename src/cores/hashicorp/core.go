@@ -65,6 +65,7 @@ func declare(name string) kit.Core {
 		Settings:       settings,
 		Deployed:       deployed,
 		ReportingCures: cureNames,
+		Habits:         map[string][]string{"leases": {}, "calls_time_out": {}},
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},
 			"caught_up_successor": {}, "proved_commits": {}, "harmless_removal": {}, "prompt_reads": {},

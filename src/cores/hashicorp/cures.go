@@ -21,6 +21,7 @@ var (
 	commitOnlyMatched     = newCure("commit_only_matched", "commit_passes_matched_entries")
 	dropConflictingLog    = newCure("drop_conflicting_log", "install_keeps_conflicting_log")
 	dropLateVote          = newCure("drop_late_vote", "late_vote_elects_second_leader")
+	dropOldRefusal        = newCure("drop_old_refusal", "old_verify_deposes_leader")
 	dropOvertakenSnapshot = newCure("drop_overtaken_snapshot", "own_snapshot_overtaken")
 	dropUnansweredAppend  = newCure("drop_unanswered_append", "timed_out_append_renews_lease")
 	dropUnwrittenVoters   = newCure("drop_unwritten_voters", "failed_write_changes_voters")

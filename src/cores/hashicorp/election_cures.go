@@ -114,7 +114,8 @@ func (t *transport) requestVote(
 	id raft.ServerID, to raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
 ) error {
 	for {
-		mayRetry := request.LeadershipTransfer && t.hasPooledConn(to)
+		// The setting address_provider replaces every address by the first one.
+		mayRetry := request.LeadershipTransfer && (t.hasPooledConn(to) || t.hasPooledConn(firstAddressOf(nodeOf(id))))
 		err := t.NetworkTransport.RequestVote(id, to, request, response)
 		// MessagePack's errors do not wrap their cause.
 		has := func(cause error) bool { return err != nil && strings.Contains(err.Error(), cause.Error()) }

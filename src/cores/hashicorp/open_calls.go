@@ -7,6 +7,7 @@ package main
 
 import (
 	"container/list"
+	"errors"
 	"fmt"
 	"reflect"
 	"time"
@@ -31,8 +32,13 @@ const idleTimeoutsMax = 10
 // mustReturn makes a call, and waits for its future.
 func (s *server) mustReturn(name string, call func() raft.Future) (raft.Future, error) {
 	defer s.calls.all.Remove(s.calls.all.PushBack(openCall{name, time.Now(), s.calls.idle}))
+	term := s.ledTerm
 	future := call()
-	return future, future.Error()
+	err := future.Error()
+	if name == "VerifyLeader" && errors.Is(err, raft.ErrLeadershipLost) {
+		s.lostVerifyTerms = append(s.lostVerifyTerms, term)
+	}
+	return future, err
 }
 
 // checkOpenCalls runs when the main goroutine wakes. It has no scheduling point.

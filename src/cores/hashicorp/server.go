@@ -34,7 +34,9 @@ type server struct {
 	shown       kit.View
 	ledTerm     uint64 // The last term that this node has led.
 	barrierTerm uint64 // The last term in which this node has committed a barrier.
-	openEntries int    // The appends and barriers of clients.
+	// The terms in which a VerifyLeader has ended with the leadership.
+	lostVerifyTerms []uint64
+	openEntries     int // The appends and barriers of clients.
 
 	unfinishedTransfers int           // They have failed, or not returned.
 	transferFrom        raft.ServerID // The last leader that has asked this node to take over.

@@ -118,6 +118,9 @@ func (t *transport) AppendEntries(
 	if err == nil && response.Success {
 		t.server.noteAnswer(begun, time.Now())
 	}
+	if err == nil && !response.Success && t.server.dropsOldRefusal(begun) {
+		return errOldRefusal
+	}
 	return err
 }
 

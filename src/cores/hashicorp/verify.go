@@ -5,11 +5,13 @@
 package main
 
 import (
+	"errors"
 	"reflect"
 	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
+	"kraftbed/kit"
 )
 
 // A call is an append, a heartbeat or a snapshot for a follower.
@@ -91,6 +93,15 @@ func (s *server) doubts(begin moment, voters []int, hadStalls bool) bool {
 	// A stalled goroutine may count a response that has arrived before the read.
 	return !hasVoters && counted > len(voters)/2 && s.store.cures(verifyWithVoters, "confirm a read with a nonvoter") ||
 		(hasVoters || hadStalls) && s.store.cures(verifyWithNewRequests, "confirm a read with a request from before it")
+}
+
+var errOldRefusal = errors.New("the refused heartbeat is of an earlier term")
+
+// dropsOldRefusal keeps a refused heartbeat of an earlier leadership from failing a VerifyLeader of that leadership.
+func (s *server) dropsOldRefusal(refused call) bool {
+	isOldHeartbeat := refused.end == 0 && refused.term < s.ledTerm && s.shown.Role == kit.Leader
+	return isOldHeartbeat && slices.Contains(s.lostVerifyTerms, refused.term) &&
+		s.store.cures(dropOldRefusal, "step down because a VerifyLeader of term %d fails", refused.term)
 }
 
 // hasQuorum says whether the library has counted as many responses as it wanted.

@@ -328,7 +328,7 @@ impl Baseline {
 
     /// A text that is equal for failures that are alike.
     fn likeness(&self, failure: &RunFailure) -> String {
-        let property = failure.property.as_deref().unwrap_or_default();
+        let property = crate::check::present_name(failure.property.as_deref().unwrap_or_default());
         match failure.details.as_ref().filter(|_| self.has_details) {
             Some(details) => format!("{} {:?}", details.signature(property), subjects(details)),
             None => property.to_owned(),

@@ -37,6 +37,8 @@ pub struct Measurement {
 
 impl From<Kept> for Measurement {
     fn from(Kept { failure, found_in, failed, tried, runs }: Kept) -> Measurement {
+        let property = failure.split(": ").next().unwrap_or_default();
+        let failure = failure.replacen(property, crate::check::present_name(property), 1);
         Measurement { failed, failure, found_in, runs, tried }
     }
 }

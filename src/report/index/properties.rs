@@ -86,6 +86,9 @@ fn reason(index: &Index, name: &str) -> String {
         (Some(_), Some(needs)) => format!("Nothing to check in these runs. Needs {needs}."),
         (Some(_), None) => "Nothing to check in these runs.".to_owned(),
         (None, _) if !missing.is_empty() => match check::only_for_ours(name) {
+            _ if let Some(reason) = check::not_for_libraries(name).filter(|_| index.evidence().has_entries()) => {
+                format!("Cannot apply to a Raft library: {reason}.")
+            }
             Some(reason) => format!("Cannot apply to another core: {reason}."),
             None if check::cannot_apply(name, index.evidence()) => {
                 format!("Cannot apply: it needs {}.", missing.join(" and "))
@@ -113,6 +116,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::Snapshots => "a small `snapshot_bytes`",
         ExercisedBy::Cleaning => "`cleanup` set to `delete`",
         ExercisedBy::VoterChanges => "a dynamic quorum",
+        ExercisedBy::Handovers => "a leader that hands its role over",
         ExercisedBy::WholeServer => "a whole server as the core",
         ExercisedBy::TightBounds => "`tight_bounds` in `faults`, and fast links and disks",
         ExercisedBy::DeclaredLimits => "a core with the feature `limits`",

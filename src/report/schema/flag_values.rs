@@ -111,6 +111,7 @@ pub(crate) fn fault(text: &str) -> Result<String, String> {
 
 /// Checks a value of `--waive`.
 pub(crate) fn property(text: &str) -> Result<String, String> {
+    let text = check::present_name(text);
     let properties = check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name);
     let names = Vec::from_iter(properties.chain(check::kinds::explanations().map(|kind| kind.word)));
     match nearest(text, &names) {

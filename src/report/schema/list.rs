@@ -18,6 +18,9 @@ pub(crate) struct ListEntry {
     /// Of a property: why it does not judge Apache Kafka's core; absent if it does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_for_kafka: Option<String>,
+    /// Of a property: why it cannot judge a Raft library; absent if it can.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_for_libraries: Option<String>,
     /// Of a fault: the action by which a step of a scenario injects it; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,

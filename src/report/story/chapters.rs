@@ -24,6 +24,7 @@ pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
         Subject::Cut { node } => records::cut(past, node),
         Subject::Fetch { node, offset } => records::fetch(past, node, offset),
         Subject::Fetched { node } => records::fetched(past, node),
+        Subject::Exchange { node, peer } => exchange(past, node, peer),
         Subject::Drill => elections::drill(past),
         Subject::Question => clients::question(past),
         Subject::Idle { node } => idle(past, node),
@@ -161,6 +162,28 @@ pub(crate) fn lasting_faults(past: &Past<'_>, details: &Details) -> Vec<Moment> 
     }
     let rows = (0..past.last()).rev().filter(|&row| matches!(past.trace[row].kind, EventKind::Fault(_)));
     rows.take(RECENT_EVENTS_MAX).map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))).collect()
+}
+
+/// The last message of each API in each direction between a node and its peers.
+fn exchange(past: &Past<'_>, node: u64, peer: Option<u64>) -> Vec<Moment> {
+    let mut shown = Vec::new();
+    let moment = |row: usize| {
+        let (other, message, is_sent) = match (&past.trace[row].kind, past.arrival(row)) {
+            (EventKind::Sent { to, message }, _) => (*to, message, true),
+            (_, arrival) => arrival.map(|(from, message)| (from, message, false))?,
+        };
+        let is_peer = peer.map_or(matches!(other, Place::Node(_)), |peer| past::is_node(other, peer));
+        // Without a peer, the node is accused of what it has heard.
+        let kind = (other, message.api(), is_sent);
+        if !is_peer || is_sent && peer.is_none() || shown.contains(&kind) {
+            return None;
+        }
+        shown.push(kind);
+        let verb = if is_sent { "sends" } else { "gets from" };
+        Some(Moment::essential(row, format!("{verb} {}: {}", words::place(other), message.without_correlation())))
+    };
+    let rows = (0..past.last()).rev().filter(|&row| past::is_node(past.trace[row].place, node));
+    rows.filter_map(moment).take(RECENT_EVENTS_MAX).collect()
 }
 
 /// The last event of a node that was not a tick, and the last tick.

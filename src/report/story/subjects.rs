@@ -25,6 +25,8 @@ pub enum Subject {
     Fetch { node: u64, offset: Option<u64> },
     /// The last answer of a leader to a Fetch of a node.
     Fetched { node: u64 },
+    /// The last message of each kind that a node has got from a peer, and sent to it. Without a peer, those of all its peers.
+    Exchange { node: u64, peer: Option<u64> },
     /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
     Drill,
     /// A client's question whose answer led to the violation.
@@ -77,6 +79,12 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         "acknowledged_beyond_log" | "fetch_beyond_log" | "voters_differ_from_log" => vec![on_node(cut)],
         "node_behind" => {
             vec![on_node(fetch), on_node(|node| Subject::Fetched { node }), Some(Subject::Roles)]
+        }
+        kind if OF_EXCHANGES.contains(&kind) => {
+            let peer = ["candidate_node", "leader_node", "voter_node", "follower_node", "asked_node"]
+                .into_iter()
+                .find_map(number);
+            vec![number("node").map(|node| Subject::Exchange { node, peer }), leader(number("epoch"))]
         }
         kind if OF_DRILLS.contains(&kind) => vec![Some(Subject::Drill)],
         "answer_wrong" | "answer_late" => vec![Some(Subject::Question)],
@@ -160,6 +168,24 @@ const OF_ROLES: &[&str] = &[
     "response_wrong",
     "calm_request_unanswered",
     "calm_request_refused",
+];
+
+/// The kinds in which a node omits a step, or takes one, against the messages that it has got.
+const OF_EXCHANGES: &[&str] = &[
+    "append_ignored",
+    "append_misnames_entry",
+    "append_refused_without_reason",
+    "campaigns_without_reason",
+    "commit_missed",
+    "follower_gets_no_entries",
+    "needless_snapshot",
+    "never_campaigns",
+    "nonvoter_asked",
+    "order_to_campaign_ignored",
+    "resigns_without_reason",
+    "vote_ignored",
+    "voter_left_out",
+    "winner_does_not_lead",
 ];
 
 /// The kinds that the last faults explain, together with those changes.

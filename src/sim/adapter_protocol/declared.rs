@@ -16,6 +16,7 @@ use crate::scenario::script::Action;
 use crate::sim::adapter_protocol::assertions::DeclaredAssertions;
 use crate::sim::adapter_protocol::deployed::{self, Deployed};
 use crate::sim::adapter_protocol::features::Feature;
+use crate::sim::adapter_protocol::habits::DeclaredHabits;
 use crate::sim::adapter_protocol::rare_pauses;
 use crate::sim::adapter_protocol::spelling::misspelt;
 use crate::sim::adapter_protocol::workload::{DeclaredWorkload, DrawnWorkload, WEIGHT_SPREAD};
@@ -32,6 +33,7 @@ pub(crate) struct Declared {
     pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
+    pub(super) habits: DeclaredHabits,
     limits: BTreeMap<String, Limit>,
     pub cures: DeclaredCures,
     /// The most runs that one of its processes should have at once.
@@ -191,6 +193,8 @@ impl Declared {
             // A later version may know more promises.
             promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
         }
+        let habits =
+            DeclaredHabits::parse(fields(Feature::Habits)?, |flag| settings.contains_key(flag), &mut warnings)?;
         let mut limits = BTreeMap::new();
         for (name, value) in fields(Feature::Limits)? {
             warnings.extend(misspelt("limit", &name, &LIMITS));
@@ -205,6 +209,7 @@ impl Declared {
             deployed,
             election_timeout_ms,
             promises,
+            habits,
             limits,
             cures,
             worlds: greeting[0]["worlds"].as_u64().filter(|worlds| *worlds > 0),
@@ -308,10 +313,17 @@ impl Declared {
 
     /// Whether it makes this promise in this run.
     pub(crate) fn promises(&self, promise: Promise, plan: &Plan, core: &str) -> bool {
+        let is_on = self.switches(plan, core);
+        self.promises.iter().any(|(made, switches)| *made == promise && switches.iter().all(&is_on))
+    }
+
+    /// Tells whether a switch is on in this run.
+    pub(super) fn switches(&self, plan: &Plan, core: &str) -> impl Fn(&String) -> bool {
         let drawn = self.draw(plan, core);
-        let value = |switch: &String| drawn.iter().find(|(name, _)| name == switch).map(|(_, value)| *value);
-        let is_on = |switch| value(switch).or_else(|| CoreSetting::of(core, switch)) == Some(CoreSetting::Switch(true));
-        self.promises.iter().any(|(made, switches)| *made == promise && switches.iter().all(is_on))
+        move |switch| {
+            let value = drawn.iter().find(|(name, _)| name == switch).map(|(_, value)| *value);
+            value.or_else(|| CoreSetting::of(core, switch)) == Some(CoreSetting::Switch(true))
+        }
     }
 }
 
@@ -362,7 +374,8 @@ fn spread(prng: &mut Prng, least: u64, most: u64) -> u64 {
 }
 
 /// The features whose field is easily written without the feature.
-const WITH_FIELDS: [Feature; 4] = [Feature::Settings, Feature::Promises, Feature::Limits, Feature::Deployed];
+const WITH_FIELDS: [Feature; 5] =
+    [Feature::Settings, Feature::Promises, Feature::Habits, Feature::Limits, Feature::Deployed];
 
 const LIMITS: [&str; 2] = ["appends_in_flight", "entries_per_append"];
 

@@ -15,12 +15,13 @@ use crate::sim::roster::Roster;
 
 impl ForeignNodes<'_> {
     /// The rules that the features of a node's core relax.
-    pub(crate) fn allowances(&self, host: HostId) -> Allowances {
+    pub(crate) fn allowances(&self, plan: &Plan, host: HostId) -> Allowances {
         Allowances {
             separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
             no_ops: self.has_feature(host, Feature::NoOps),
             task_stalls: self.has_feature(host, Feature::TaskStalls),
+            habits: self.habits(plan, host),
             is_warned: self.are_plain_raft(),
             has_got_disk_error: false,
         }

@@ -135,6 +135,8 @@ pub(crate) enum Feature {
     Deployed,
     /// The setting `no_op_ms`, and the message `end_no_ops`.
     NoOps,
+    /// `hello_ok` has the field of this name.
+    Habits,
 }
 
 impl Feature {
@@ -193,6 +195,7 @@ impl Feature {
         Feature::FaultReports,
         Feature::Deployed,
         Feature::NoOps,
+        Feature::Habits,
     ];
 
     /// The features that `start` switches on in its `settings`. An adapter's own setting cannot have their names.
@@ -263,6 +266,7 @@ impl Feature {
             Feature::FaultReports => "fault_reports",
             Feature::Deployed => "deployed",
             Feature::NoOps => "no_ops",
+            Feature::Habits => "habits",
         }
     }
 

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use serde::Deserialize;
 
-use crate::check::deliveries::{Content, Delivery, Entries};
+use crate::check::deliveries::Delivery;
+use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::digest::Digest;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::sim::HostId;
@@ -39,10 +40,9 @@ pub(crate) struct Labels {
 
 #[derive(Clone, Copy, Debug)]
 struct Sent {
-    delivery: Delivery,
-    /// Whether the receiver may stay in an earlier epoch: a pre-vote begins none, and a node that hears its leader may ignore a candidate.
-    may_be_ignored: bool,
-    is_transfer_request: bool,
+    /// As its receiver sees it.
+    message: RaftMessage,
+    at: Instant,
 }
 
 impl Label {
@@ -67,19 +67,28 @@ impl Label {
         Message::Rpc(Rpc::Labelled { name, epoch, ok, from, end, last_epoch, high_watermark })
     }
 
-    pub(crate) fn content(&self) -> Content {
-        let entries = |from: u64, end, epoch_before: Option<u32>| {
-            Content::Entries(Entries { from: Offset(from), end: Offset(end), epoch_before: epoch_before.map(Epoch) })
+    /// The message from or to this peer, for the judge.
+    pub(crate) fn raft_message(&self, peer: HostId) -> RaftMessage {
+        let kind = match self.kind.as_str() {
+            "vote_request" => MessageKind::VoteRequest,
+            "vote_response" => MessageKind::VoteResponse,
+            "pre_vote_request" => MessageKind::PreVoteRequest,
+            "pre_vote_response" => MessageKind::PreVoteResponse,
+            "append_request" => MessageKind::AppendRequest,
+            "append_response" => MessageKind::AppendResponse,
+            "timeout_now" => MessageKind::TimeoutNow,
+            "transfer_request" => MessageKind::TransferRequest,
+            _ if self.answered().is_some() => MessageKind::OtherResponse,
+            _ => MessageKind::Other,
         };
-        match (self.kind.as_str(), self.ok, self.end) {
-            ("append_request", _, Some(end)) => entries(self.from.unwrap_or(0), end, self.last_epoch),
-            ("append_request", ..) => Content::Undescribed,
-            (kind, ..) if kind != "append_response" && KINDS.contains(&kind) => Content::Nothing,
-            (_, Some(true), Some(end)) => Content::Match(Offset(end)),
-            (_, Some(_), _) => Content::Nothing,
-            (_, None, Some(end)) => entries(self.from.unwrap_or(0), end, None),
-            (_, None, None) => Content::Undescribed,
-        }
+        let (epoch, last_epoch) = (self.epoch.map(Epoch), self.last_epoch.map(Epoch));
+        let (from, end) = (self.from.map(Offset), self.end.map(Offset));
+        RaftMessage { peer: peer.index(), kind, epoch, ok: self.ok, from, end, last_epoch }
+    }
+
+    /// If its kind is that of a response, such as `append_response` or `HeartbeatResp`: the name of the request.
+    pub(crate) fn answered(&self) -> Option<&str> {
+        ["_response", "Response", "Resp", "Reply"].iter().find_map(|end| self.kind.strip_suffix(end))
     }
 
     pub(crate) fn require<T>(&self, name: &str, field: Option<T>) -> Result<T, Breach> {
@@ -95,17 +104,13 @@ impl Labels {
 
     /// The statement of a message that arrives.
     pub(crate) fn delivery(&self, link: (HostId, HostId), message: &Bytes) -> Option<Delivery> {
-        Some(self.find(link, message)?.delivery)
+        let (Sent { message, at }, sender) = (self.find(link, message)?, ReplicaKey::of(ReplicaId(link.0.0)));
+        Some(Delivery { sender, epoch: message.epoch, sent_at: at, content: message.content() })
     }
 
-    /// The epoch that the receiver of a message must at least have after it.
-    pub(crate) fn epoch_to_adopt(&self, link: (HostId, HostId), message: &Bytes) -> Option<Epoch> {
-        self.find(link, message).filter(|sent| !sent.may_be_ignored)?.delivery.epoch
-    }
-
-    /// Whether a message passes on a request to hand the leadership over.
-    pub(crate) fn is_transfer_request(&self, link: (HostId, HostId), message: &Bytes) -> bool {
-        self.find(link, message).is_some_and(|sent| sent.is_transfer_request)
+    /// The label of a message that a node handles.
+    pub(crate) fn raft_message(&self, link: (HostId, HostId), message: &Bytes) -> Option<RaftMessage> {
+        Some(self.find(link, message)?.message)
     }
 
     /// Equal messages count as sent when the last one was.
@@ -125,16 +130,11 @@ impl Labels {
         if latest.len() >= REMEMBERED_MIN {
             *earlier = std::mem::take(latest);
         }
-        let (sender, epoch) = (ReplicaKey::of(ReplicaId(link.0.0)), label.epoch.map(Epoch));
-        let may_be_ignored = matches!(
-            (label.kind.as_str(), label.ok),
-            ("vote_request" | "pre_vote_request", _) | ("pre_vote_response", Some(true) | None)
-        );
-        let delivery = Delivery { sender, epoch, sent_at, content: label.content() };
-        let sent = Sent { delivery, may_be_ignored, is_transfer_request: label.kind == "transfer_request" };
+        let sent = Sent { message: label.raft_message(link.0), at: sent_at };
         // A transport that sends a message again may no longer know what it means.
+        let says_nothing = RaftMessage { peer: link.0.index(), ..RaftMessage::default() };
         let known = latest.entry(Digest::of(message)).or_insert(sent);
-        *known = if epoch.is_some() || known.delivery.epoch.is_none() { sent } else { *known };
+        *known = if label.epoch.is_some() || known.message == says_nothing { sent } else { *known };
     }
 }
 

@@ -55,6 +55,7 @@ mod file_limits;
 mod file_names;
 mod fitting;
 pub(crate) mod gateway;
+mod habits;
 pub(crate) mod host;
 pub(crate) mod labels;
 pub(crate) mod members;

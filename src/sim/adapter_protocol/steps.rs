@@ -14,6 +14,8 @@ pub(crate) struct Steps {
     running: Duration,
     /// When its last step ended, by its own clock; `None` during a step, and while one of its tasks may be held up.
     pub idle_since: Option<Instant>,
+    /// When its last step began, in true time.
+    pub began_at: Instant,
     /// Its unanswered operations, by `msg_id`.
     open: BTreeMap<u64, Operation>,
     /// See [`crate::check::core_step::CoreStep::last_told`].
@@ -42,10 +44,5 @@ impl Steps {
     /// Takes out the operation that the core answers.
     pub(crate) fn answer(&mut self, msg_id: u64) -> Option<Operation> {
         self.open.remove(&msg_id)
-    }
-
-    /// Whether a read waits for its answer.
-    pub(crate) fn is_reading(&self) -> bool {
-        self.open.values().any(|it| matches!(it, Operation::Read { .. }))
     }
 }

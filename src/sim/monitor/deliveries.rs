@@ -3,8 +3,10 @@
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::check::Evidence;
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::ObservedEvent;
+use crate::check::raft_message::RaftMessage;
 use crate::check::step::{ClientRequest, ResponseFrame};
 use crate::client::quorum_info::{self, Versions};
 use crate::ids::{Offset, ReplicaId, ReplicaKey};
@@ -27,12 +29,16 @@ pub(crate) struct FrameTimes {
     pub fetches: LiteMap<HostId, Instant>,
     /// The correlation id and the arrival of a client's read of the log's end, by node and connection.
     reads: LiteMap<(HostId, ConnectionId), (i32, Instant)>,
+    /// The message in Kafka's format that has reached a node with another core, and that the core has not handled. A connection
+    /// carries one request at a time.
+    unhandled: LiteMap<(HostId, ConnectionId), RaftMessage>,
 }
 
 impl FrameTimes {
     /// Forgets the connections of a node that went down.
     pub fn forget(&mut self, host: HostId) {
         self.reads.retain(|&(of, _), _| of != host);
+        self.unhandled.retain(|&(of, _), _| of != host);
     }
 }
 
@@ -53,6 +59,14 @@ impl Monitor {
         if from.index() >= cluster.hosts.len() {
             return self.client_request_arrives(cluster, (from, host), connection, frame);
         }
+        if cluster.hosts[host].node().is_none() && cluster.cores.evidence.has(Evidence::WIRE) {
+            let message = decoded.filter(|_| from != host).map(|decoded| match decoded {
+                DecodedFrame::Request(asked) => RaftMessage::of_request(from.index(), &asked.request),
+                DecodedFrame::Response(response) => RaftMessage::of_response(from.index(), response),
+            });
+            self.frame_times.unhandled.remove(&(host, connection));
+            self.frame_times.unhandled.extend(message.map(|message| ((host, connection), message)));
+        }
         let peer = ReplicaKey::of(ReplicaId(from.0));
         let sent_at = self.frame_times.fetches.get(&from).copied().unwrap_or_default();
         let of = |sender, epoch, content| Delivery { sender, epoch: Some(epoch), sent_at, content };
@@ -72,6 +86,11 @@ impl Monitor {
         if let Some(delivery) = &delivery {
             self.run_judge.show(cluster, Some(host), ObservedEvent::Delivered(delivery));
         }
+    }
+
+    /// The message of the frame that a node with another core is about to handle, if a peer has sent it.
+    pub(crate) fn take_unhandled(&mut self, host: HostId, connection: ConnectionId) -> Option<RaftMessage> {
+        self.frame_times.unhandled.remove(&(host, connection))
     }
 
     /// The reads of another core are shown when the core gets them.

@@ -332,6 +332,12 @@ impl Monitor {
         if let Some(what) = what {
             self.run_judge.show(cluster, Some(host), what);
         }
+        if cluster.hosts[host].node().is_none()
+            && let Some(peer) = peer.filter(|&peer| peer != host && peer.index() < cluster.hosts.len())
+            && let Some(message) = heard.raft_message(peer)
+        {
+            self.run_judge.show(cluster, Some(host), ObservedEvent::Sends(&message));
+        }
         if let PeerMessage::Asked(asked) = heard {
             if let Request::Fetch(_) = asked.request {
                 self.frame_times.fetches.insert(host, cluster.now);

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use crate::check::Evidence;
 use crate::check::deliveries::Content;
 use crate::check::event::ObservedEvent;
+use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::sim::HostId;
@@ -34,6 +35,20 @@ impl Monitor {
         (host, to): (HostId, HostId),
         label: &Label,
     ) -> Result<(), Breach> {
+        self.show_promises(cluster, (host, to), label)?;
+        if cluster.cores.evidence.has(Evidence::MESSAGES) {
+            self.run_judge.show(cluster, Some(host), ObservedEvent::Sends(&label.raft_message(to)));
+        }
+        Ok(())
+    }
+
+    /// Shows the votes, appends and acknowledgements by which a message promises something.
+    fn show_promises(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        (host, to): (HostId, HostId),
+        label: &Label,
+    ) -> Result<(), Breach> {
         if self.recorder.is_on() {
             self.exchanges.follow_label(cluster, (host, to), label);
         }
@@ -41,8 +56,9 @@ impl Monitor {
         if !cluster.cores.evidence.has(Evidence::MESSAGES) {
             return Ok(());
         }
-        self.run_judge.show_replication(cluster, (host, to), label);
-        if let (Content::Entries(entries), None) = (label.content(), label.from)
+        let message = label.raft_message(to);
+        self.run_judge.show_replication(cluster, host, &message);
+        if let (Content::Entries(entries), None) = (message.content(), label.from)
             && entries.end > Offset::ZERO
         {
             self.quorum.watch.downloads.on_sent(cluster.now, (host.0, to.0), entries.end);
@@ -97,7 +113,7 @@ impl Monitor {
 impl Exchanges {
     /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.
     fn follow_label(&mut self, cluster: &ClusterView<'_>, (host, to): (HostId, HostId), label: &Label) {
-        let answered = ["_response", "Response", "Resp", "Reply"].iter().find_map(|end| label.kind.strip_suffix(end));
+        let answered = label.answered();
         let name = answered.or(label.kind.strip_suffix("_request")).unwrap_or(&label.kind).to_owned();
         let purpose = match name.as_str() {
             "pre_vote" => Purpose::PreVote,
@@ -123,13 +139,13 @@ impl Exchanges {
 }
 
 impl RunJudge {
-    fn show_replication(&mut self, cluster: &ClusterView<'_>, (host, to): (HostId, HostId), label: &Label) {
-        let (Content::Entries(entries), Some(epoch)) = (&label.content(), label.epoch.map(Epoch)) else { return };
-        let what = match label.from {
-            Some(_) if label.kind == "append_request" => {
-                ObservedEvent::SendsAppend { follower: to.index(), epoch, entries }
+    fn show_replication(&mut self, cluster: &ClusterView<'_>, host: HostId, message: &RaftMessage) {
+        let (Content::Entries(entries), Some(epoch)) = (&message.content(), message.epoch) else { return };
+        let what = match message.from {
+            Some(_) if message.kind == MessageKind::AppendRequest => {
+                ObservedEvent::SendsAppend { follower: message.peer, epoch, entries }
             }
-            None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: to.index() },
+            None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: message.peer },
             _ => return,
         };
         self.show(cluster, Some(host), what);

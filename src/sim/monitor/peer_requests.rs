@@ -6,6 +6,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::check::raft_message::RaftMessage;
 use crate::check::step::SnapshotFetch;
 use crate::ids::Endpoint;
 use crate::node::wire::names::Names;
@@ -49,6 +50,17 @@ pub enum PeerMessage {
     Answered(Rc<PeerRequest>, Rc<Response>),
     /// Something between a node and a client, or the negotiation of versions.
     Nothing,
+}
+
+impl PeerMessage {
+    /// The message to this peer in the terms of the Raft paper.
+    pub(super) fn raft_message(&self, peer: HostId) -> Option<RaftMessage> {
+        match self {
+            PeerMessage::Asked(asked) => Some(RaftMessage::of_request(peer.index(), &asked.request)),
+            PeerMessage::Answered(_, response) => Some(RaftMessage::of_response(peer.index(), response)),
+            PeerMessage::Nothing => None,
+        }
+    }
 }
 
 impl PeerRequests {

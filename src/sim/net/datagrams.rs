@@ -55,7 +55,7 @@ impl Network {
             world
                 .fault_counts
                 .add_described(Fault::Drop, || Act::of(Deed::FrameLost { link: acts::link((from, to), self.nodes) }));
-            return;
+            return self.mark_unreliable((from, to), world.now);
         }
         let mut copies = 1;
         let is_doubled = faults.duplicate > 0 && self.stream(from, to).chance(faults.duplicate * 3, 100);
@@ -81,6 +81,9 @@ impl Network {
             {
                 delay += self.release_time(world.now, from, to).since(world.now);
                 self.held.push(slot);
+            }
+            if copies > 1 || delay > self.prompt_delay {
+                self.mark_unreliable((from, to), world.now + delay);
             }
             if slot as usize == self.datagrams.len() {
                 self.datagrams.push(None);

@@ -1,5 +1,7 @@
 //! Resets by a fault, and the time until which resets and delayed packets have touched each host, for the reports of faults to a
-//! core.
+//! core. The judge asks about single links, and only about the faults that can make a call time out.
+
+use std::time::Duration;
 
 use crate::interpreter::acts;
 use crate::scenario::Fault;
@@ -15,6 +17,7 @@ impl Network {
         let (from, to) = self.hosts_of(number, lane);
         let what = || Act::of(Deed::ConnectionReset { link: Some(acts::link((from, to), self.nodes)) });
         world.fault_counts.add_described(Fault::Reset, what);
+        self.mark_unreliable((from, to), world.now);
         self.reset(world, number);
     }
 
@@ -30,4 +33,24 @@ impl Network {
     pub(crate) fn is_disturbed_since(&self, host: HostId, since: Instant) -> bool {
         self.disturbed_until[host.index()] >= Some(since)
     }
+
+    /// A packet on this link is lost, doubled or late, and has its last effect at this time.
+    pub(super) fn mark_unreliable(&mut self, (from, to): (HostId, HostId), until: Instant) {
+        let link = self.link_index(from, to);
+        self.unreliable_until[link] = self.unreliable_until[link].max(Some(until));
+    }
+
+    /// Whether all packets between two hosts have arrived once and promptly, from this time on.
+    pub(crate) fn is_reliable_since(&self, (one, other): (HostId, HostId), since: Instant) -> bool {
+        let links = [self.link_index(one, other), self.link_index(other, one)];
+        links.into_iter().all(|link| self.unreliable_until[link] < Some(since))
+    }
+
+    /// The longest wait for a packet or a sync that makes no call time out.
+    pub(crate) fn prompt_delay(&self) -> Duration {
+        self.prompt_delay
+    }
 }
+
+/// A packet is prompt within this part of an election timeout. A library may give a call no more than a heartbeat's interval.
+pub(super) const PROMPT_DELAY_DIVISOR: u32 = 16;

@@ -60,7 +60,9 @@ fn the_page_of_properties_has_the_list() {
     let row = |property: Value| {
         let exception =
             property["not_for_kafka"].as_str().map(|why| format!(" Not checked for Kafka's Raft client: {why}."));
-        [code(&property["name"]), text(&property["about"]) + &exception.unwrap_or_default()]
+        let of_libraries = property["not_for_libraries"].as_str().map(|why| format!(" Not for Raft libraries: {why}."));
+        let exceptions = exception.unwrap_or_default() + &of_libraries.unwrap_or_default();
+        [code(&property["name"]), text(&property["about"]) + &exceptions]
     };
     let properties = table(["property", "statement"], listed("properties").into_iter().map(row));
     set_only_block("scenarios/PROPERTIES.md", "properties", &properties);

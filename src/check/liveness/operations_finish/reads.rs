@@ -6,6 +6,7 @@
 
 use std::time::Duration;
 
+use crate::check::core_process::CoreProcess;
 use crate::check::core_step::CoreStep;
 use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::{ObservedEvent, Seen};
@@ -75,7 +76,10 @@ fn has_committed(seen: &Seen<'_>, leader: &State) -> bool {
 /// Whether the leader and a majority are free of faults, and that majority has sent a message within an election timeout.
 fn reaches_majority(seen: &Seen<'_>, mirror: &Mirror, step: &CoreStep) -> bool {
     let (Some(leader), now) = (mirror.state, seen.observation.at) else { return false };
-    let is_sound = |key: ReplicaKey| step.sound_nodes >> key.id.0 & 1 == 1;
+    let is_sound = |key: ReplicaKey| {
+        let process = seen.ledger.node(key.id.0 as usize).and_then(|mirror| mirror.core.as_ref());
+        step.sound_nodes >> key.id.0 & 1 == 1 && !process.is_some_and(CoreProcess::is_held_up)
+    };
     let sent_at = |voter: ReplicaKey| match voter.admits(leader.key) {
         true => Some(now),
         false => mirror.heard_from(voter, leader.epoch).map(|heard| heard.sent_at).max().filter(|_| is_sound(voter)),

@@ -41,3 +41,26 @@ func TestVerifyCountsEarlierResponses(t *testing.T) {
 		}
 	})
 }
+
+// A leader that steps down answers its calls of VerifyLeader, but its heartbeat goroutines keep them. leaderLoop takes
+// their failure for one of its present term.
+func TestOldVerifyDeposesLeader(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, _ *node) {
+		cl.elect(a)
+		slowHeartbeat := cl.hold(event{heartbeat, a, b})
+		slowHeartbeat.await()
+		cl.favourite.Store(a)
+		cl.isolate(a)
+		if a.VerifyLeader().Error() == nil {
+			cl.Fatal("setup: a is cut off, and still confirms that it leads")
+		}
+		cl.heal()
+		cl.elect(a)
+		term := a.CurrentTerm()
+		slowHeartbeat.release()
+
+		if !a.leads() {
+			cl.Fatalf("a steps down in term %d, because b has refused a heartbeat of an earlier term", term)
+		}
+	})
+}

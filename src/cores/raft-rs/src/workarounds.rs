@@ -161,16 +161,17 @@ impl Workarounds {
         let is_behind = message.term < raft.term;
         let is_used_up = is_vote && message.term <= raft.term || is_behind && !raft.check_quorum;
         let is_outdated = raft.promotable() && !raft.prs().conf().voters().contains(message.from);
-        if !is_used_up || !is_outdated || raft.leader_id != INVALID_ID || self.settings.pre_vote {
+        if self.settings.pre_vote {
             return;
         }
-        if *self.used_up_term.get_or_insert(raft.term) < raft.term && self.settings.pre_vote_when_outdated {
+        let is_cause = is_used_up && is_outdated && raft.leader_id == INVALID_ID;
+        if is_cause && *self.used_up_term.get_or_insert(raft.term) < raft.term && self.settings.pre_vote_when_outdated {
             core.raft.pre_vote = true;
-            if is_vote && is_behind {
-                // raft-rs refuses this aloud, and would ignore the vote request.
-                message.msg_type = MessageType::MsgRequestPreVote;
-            }
             self.report(core, OUTDATED_VOTER);
+        }
+        // This node's pre-votes tell no voter its term. raft-rs refuses a pre-vote aloud, and would ignore the vote request.
+        if core.raft.pre_vote && is_vote && is_behind {
+            message.msg_type = MessageType::MsgRequestPreVote;
         }
     }
 

@@ -132,6 +132,9 @@ pub struct Extensions {
     /// The values of the settings in production, each a boolean or a number. A run that measures gets them, and the other
     /// flags are off. Without any, every run draws its settings.
     pub deployed: BTreeMap<&'static str, Value>,
+    /// Each of the protocol's habits that the core has, with the switches that turn it on. With `None`, a step that a habit may
+    /// explain causes only a warning.
+    pub habits: Option<BTreeMap<&'static str, Vec<&'static str>>>,
 }
 
 #[derive(Serialize)]
@@ -153,6 +156,7 @@ pub(crate) fn declaration(hello: &Hello, extensions: &Extensions, reporting_cure
         ("disk_errors", extensions.disk_errors),
         ("limits", has_limits),
         ("deployed", !extensions.deployed.is_empty()),
+        ("habits", extensions.habits.is_some()),
         ("cures", !reporting_cures.is_empty()),
     ];
     let further = further.into_iter().filter(|(_, is_declared)| *is_declared).map(|(name, _)| json!(name));
@@ -163,6 +167,9 @@ pub(crate) fn declaration(hello: &Hello, extensions: &Extensions, reporting_cure
     }
     if !extensions.deployed.is_empty() {
         fields["deployed"] = json!(extensions.deployed);
+    }
+    if let Some(habits) = &extensions.habits {
+        fields["habits"] = json!(habits);
     }
     if !reporting_cures.is_empty() {
         fields["cures"] = json!({ "reporting": reporting_cures });

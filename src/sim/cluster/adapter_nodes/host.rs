@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use bytes::{BufMut, Bytes, BytesMut};
 
+use crate::check::event::ObservedEvent;
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, uuid_to_text};
 use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
@@ -97,7 +98,7 @@ impl Cluster<'_> {
         node.startup.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.startup.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.monitor.run_judge_mut().on_core_started(host, self.foreign_nodes.allowances(host), promises);
+        self.monitor.run_judge_mut().on_core_started(host, self.foreign_nodes.allowances(plan, host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -409,6 +410,7 @@ impl Cluster<'_> {
             }
             Output::Members(members) => self.on_members(host, &members)?,
             Output::ChangeOk { in_reply_to } => {
+                self.show(Some(host), ObservedEvent::CallAnswered { id: in_reply_to });
                 if !self.own_request_is_done(hooks, host, in_reply_to, None) {
                     return Err(not_open(in_reply_to));
                 }

@@ -4,12 +4,13 @@
 
 use bytes::Bytes;
 
+use crate::check::core_step::CallKind;
 use crate::history::value;
 use crate::sim::HostId;
 use crate::sim::adapter_protocol::blob::Blob;
 use crate::sim::adapter_protocol::gateway::Done;
 use crate::sim::adapter_protocol::messages::Fields;
-use crate::sim::adapter_protocol::own_requests::OwnRequest;
+use crate::sim::adapter_protocol::own_requests::{MemberChange, OwnRequest};
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 
 impl Cluster<'_> {
@@ -50,10 +51,18 @@ impl Cluster<'_> {
             OwnRequest::Member { change, .. } => {
                 let (kind, HostId(member)) = change.message();
                 self.send_to_core(host, kind, Fields::Nothing {});
+                let is_addition = matches!(change, MemberChange::Add(_));
+                let call = if is_addition { CallKind::AddMember } else { CallKind::RemoveMember(member as usize) };
+                self.show_call(host, msg_id, call);
                 self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"member":{member}"#).as_bytes());
             }
             OwnRequest::Change { voters, .. } => {
                 self.send_to_core(host, "change_voters", Fields::Nothing {});
+                self.show_call(
+                    host,
+                    msg_id,
+                    CallKind::ChangeVoters(voters.iter().fold(0, |all, node| all | 1 << node)),
+                );
                 let voters = serde_json::Value::from(voters);
                 self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"voters":{voters}"#).as_bytes());
             }

@@ -2,49 +2,78 @@
 
 use std::mem::replace;
 
-use crate::check::core_step::CoreStep;
+use crate::check::Evidence;
+use crate::check::core_step::{Call, CallKind, CoreStep};
 use crate::check::event::ObservedEvent;
+use crate::check::raft_message::MessageKind;
 use crate::check::reach::Nodes;
 use crate::ids::ReplicaId;
+use crate::scenario::settings::Settings;
 use crate::sim::HostId;
 use crate::sim::adapter_protocol::gateway::Done;
+use crate::sim::adapter_protocol::host::connection_of;
 use crate::sim::adapter_protocol::messages::Fields;
 use crate::sim::adapter_protocol::pace::Pace;
 use crate::sim::adapter_protocol::steps::Operation;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::adapter_nodes::traffic::NOT_LEADER;
+use crate::sim::hosts::State;
+use crate::time::Instant;
 
 impl Cluster<'_> {
     /// The core is about to get a message of this kind.
     pub(super) fn begin_core_step(&mut self, host: HostId, kind: &str, fields: &Fields<'_>) {
         let (now, clock) = (self.now, self.hosts[host].clock.read(self.now).monotonic);
         let is_held_up = self.has_waiting_tasks(host);
-        let told = match *fields {
-            Fields::Message { src, ref bytes } => {
-                self.foreign_nodes.labels.epoch_to_adopt((HostId(src), host), &bytes.0).map(|it| (src as usize, it))
-            }
+        let message = match *fields {
+            Fields::Message { src, ref bytes } => self.foreign_nodes.labels.raft_message((HostId(src), host), &bytes.0),
+            Fields::Frame { connection, .. } => self.monitor.take_unhandled(host, connection_of(connection)),
             _ => None,
         };
-        let may_hand_over = match *fields {
-            Fields::Message { src, ref bytes } => {
-                self.foreign_nodes.labels.is_transfer_request((HostId(src), host), &bytes.0)
-            }
-            _ => matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member"),
-        };
+        let labelled = message.filter(|_| matches!(fields, Fields::Message { .. }));
+        let told = labelled.filter(|it| !it.may_be_ignored()).and_then(|it| Some((it.peer, it.epoch?)));
+        let is_forwarded = labelled.is_some_and(|it| it.kind == MessageKind::TransferRequest);
+        let is_asked_to_leave = is_forwarded || matches!(kind, "resign" | "shutdown");
+        let may_hand_over = is_asked_to_leave || matches!(kind, "change_voters" | "remove_member");
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         // A node may ignore a sender that is outside its cluster, and it shows only its voters.
         let is_known = |sender| node.voters.keys.voters.find(ReplicaId(sender as u32)).is_some();
         let told = told.filter(|&(sender, _)| !self.membership.has_joins() || is_known(sender));
         let idle_until = (!is_held_up).then(|| node.next.map_or(clock, |next| next.min(clock)));
         let running = node.steps.begin(fields, now, idle_until);
+        let last_step = replace(&mut node.steps.began_at, now);
         let last_told = replace(&mut node.steps.last_told, told);
-        let sound_nodes = if node.steps.is_reading() { self.sound_nodes(host) } else { 0 };
-        let election_timeout = self.plan.settings.election_timeout;
-        let step = CoreStep { running, may_hand_over, last_told, sound_nodes, election_timeout };
+        let sound_nodes = self.sound_nodes(host);
+        // A broken connection has lost messages, although no fault may be in force any more.
+        let prompt_nodes =
+            if matches!(kind, "reset" | "closed") { 0 } else { sound_nodes & self.prompt_nodes(host, last_step) };
+        let Settings { election_timeout, fetch_timeout, .. } = self.plan.settings_of(host.0);
+        let leader_timeout =
+            if self.foreign_nodes.evidence.has(Evidence::WIRE) { fetch_timeout } else { election_timeout };
+        let step = CoreStep {
+            running,
+            may_hand_over,
+            last_told,
+            sound_nodes,
+            prompt_nodes,
+            election_timeout,
+            leader_timeout,
+            clock,
+            message,
+            is_asked_to_leave,
+            is_shutdown: kind == "shutdown",
+        };
         self.show(Some(host), ObservedEvent::CoreStep(&step));
-        if let Fields::Read { .. } = fields {
-            self.show(Some(host), ObservedEvent::ReadArrived);
+        match *fields {
+            Fields::Read { .. } => self.show(Some(host), ObservedEvent::ReadArrived),
+            Fields::Append { msg_id, .. } => self.show_call(host, msg_id, CallKind::Append),
+            _ => {}
         }
+    }
+
+    /// The input of the node's present step is this call.
+    pub(super) fn show_call(&mut self, host: HostId, id: u64, kind: CallKind) {
+        self.show(Some(host), ObservedEvent::Called(Call { id, kind }));
     }
 
     /// See [`CoreStep::sound_nodes`].
@@ -53,9 +82,17 @@ impl Cluster<'_> {
             let is_impaired =
                 self.faults.impaired.has_any(node) || self.network.impaired.has_any((own.min(node), own.max(node)));
             let is_cut = node != own && (self.network.is_cut(own, node) || self.network.is_cut(node, own));
-            self.hosts[node].is_up() && !self.hosts[node].is_paused && !is_impaired && !is_cut
+            let is_syncing_slowly = matches!(&self.hosts[node].state, State::Foreign(process)
+                if process.disk.is_blocked && self.now.since(process.steps.began_at) > self.network.prompt_delay());
+            self.hosts[node].is_up() && !self.hosts[node].is_paused && !is_impaired && !is_cut && !is_syncing_slowly
         };
         self.roster.nodes().filter(is_sound).fold(0, |all, node| all | 1 << node.0)
+    }
+
+    /// The nodes whose link to this node has been reliable since that time.
+    fn prompt_nodes(&self, own: HostId, since: Instant) -> Nodes {
+        let prompt = self.roster.nodes().filter(|&node| self.network.is_reliable_since((own, node), since));
+        prompt.fold(0, |all, node| all | 1 << node.0)
     }
 
     /// All outputs of the node's last answer are carried out.
@@ -66,6 +103,7 @@ impl Cluster<'_> {
 
     /// The core answers the operation of this number.
     pub(super) fn show_result(&mut self, host: HostId, msg_id: u64, done: &Done) {
+        self.show(Some(host), ObservedEvent::CallAnswered { id: msg_id });
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         let what = match (node.steps.answer(msg_id), done) {
             (Some(Operation::Read { arrived_at }), Done::Read { .. }) => ObservedEvent::ReadAnswered { arrived_at },
