@@ -45,6 +45,7 @@ pub(crate) mod sweep;
 pub(crate) mod torture;
 pub(crate) mod values;
 pub(crate) mod warnings;
+pub(crate) mod why;
 
 use std::fmt;
 

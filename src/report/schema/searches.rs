@@ -1,6 +1,6 @@
 //! The results of the two searches that begin with a failed run. Each has written a scenario, and names its file.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// `shrink --output-format json`.
 #[derive(Debug, Serialize)]
@@ -21,12 +21,13 @@ pub(crate) struct ShrinkOutput {
     pub runs: u64,
 }
 
-/// `--time-limit` or `--events-max`.
-#[derive(Debug, Serialize)]
+/// `--time-limit`, a limit of events, or a signal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Limit {
     Time,
     Events,
+    Signal,
 }
 
 /// `keep --output-format json`.
