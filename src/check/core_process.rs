@@ -129,6 +129,11 @@ impl CoreNode<'_> {
         self.process.applied.or(self.state.high_watermark).unwrap_or_default()
     }
 
+    /// Whether it has told that it has applied all that it has committed.
+    pub fn has_applied_all(&self) -> bool {
+        self.process.applied >= self.state.high_watermark
+    }
+
     /// Whether a call of the core can fail unseen: it may time out, meet a dead connection, or be sent again without a label.
     pub fn has_timeouts(&self) -> bool {
         self.has_timeouts

@@ -42,6 +42,8 @@ struct Peer {
     /// Since when it answers the leader, lacks entries, and gets none.
     starves_since: Option<Duration>,
     answered_at: Duration,
+    /// The last message to it. Responses can go on arriving from a member that the leader has removed.
+    sent_at: Duration,
 }
 
 impl Followers {
@@ -61,6 +63,7 @@ impl Followers {
         self.is_leaving |= message.kind == MessageKind::TransferRequest;
         let peer = of_node(&mut self.peers, message.peer);
         peer.waits_since = None;
+        peer.sent_at = if message.may_be_of_leader() { core.step.running } else { peer.sent_at };
         peer.has_vote_request |= message.kind == MessageKind::VoteRequest;
         if message.kind == MessageKind::AppendRequest || message.snapshot_end().is_some() {
             peer.starves_since = None;
@@ -109,7 +112,9 @@ impl Followers {
         peer.acknowledged = peer.acknowledged.max(message.acknowledged(leader.epoch).unwrap_or_default());
         peer.has_accepted |= message.kind == MessageKind::AppendResponse && core.relies_on(message.peer);
         let was_silent = core.ran_since(std::mem::replace(&mut peer.answered_at, step.running)) > step.election_timeout;
-        if was_silent || peer.acknowledged >= leader.log_end || core.has_timeouts() && !peer.has_accepted {
+        let is_removed = core.ran_since(peer.sent_at) > step.election_timeout;
+        if was_silent || is_removed || peer.acknowledged >= leader.log_end || core.has_timeouts() && !peer.has_accepted
+        {
             peer.starves_since = None;
             return None;
         }

@@ -26,8 +26,9 @@ use crate::time::Instant;
 pub(super) struct Campaigns {
     /// The timer has certainly begun anew in this epoch, at this instant or later, for this reason.
     restart: Option<(Epoch, Instant, &'static str)>,
-    /// When it handled the oldest message of a leader that it has not answered, and the oldest such vote request.
-    leader_heard_at: Option<Instant>,
+    /// The latest epoch in which it has not answered a leader, and when it handled the oldest such message.
+    leader_heard_at: Option<(Epoch, Instant)>,
+    /// When it handled the oldest vote request that it has not answered.
     candidate_heard_at: Option<Instant>,
     /// The last epoch in which it has granted a vote. A repeated grant restarts no timer.
     voted_in: Epoch,
@@ -88,7 +89,7 @@ impl Campaigns {
                 self.released_in = self.released_in.max(message.epoch).max(Some(state.epoch));
                 let is_of_leader =
                     state.role == RoleKind::Follower && state.leader.is_some_and(|it| it.0 as usize == message.peer);
-                let may_be_busy = self.snapshot_in == Some(state.epoch) || Some(core.applied()) < state.high_watermark;
+                let may_be_busy = self.snapshot_in == Some(state.epoch) || !core.has_applied_all();
                 if message.kind == MessageKind::TimeoutNow && is_of_epoch && is_of_leader && !may_be_busy {
                     self.ordered_at.get_or_insert(step.running);
                 }
@@ -97,7 +98,9 @@ impl Campaigns {
             MessageKind::VoteResponse if is_of_epoch && message.ok == Some(true) => {
                 self.granted = (self.granted.0 | 1 << message.peer, step.running);
             }
-            _ if message.may_be_of_leader() => _ = self.leader_heard_at.get_or_insert(step.clock),
+            _ if message.may_be_of_leader() && message.epoch > self.leader_heard_at.map(|(epoch, _)| epoch) => {
+                self.leader_heard_at = message.epoch.map(|epoch| (epoch, step.clock));
+            }
             _ => {}
         }
         self.snapshot_in = message.snapshot_end().and(message.epoch).max(self.snapshot_in);
@@ -107,8 +110,8 @@ impl Campaigns {
         self.active_at = core.step.running;
         let is_to_leader = core.state.leader.is_some_and(|leader| leader.0 as usize == message.peer);
         if message.follows(core.state.epoch) && is_to_leader && core.state.role == RoleKind::Follower {
-            self.restart =
-                self.leader_heard_at.take().map(|at| (core.state.epoch, at, "answered its leader")).max(self.restart);
+            let heard = self.leader_heard_at.take().filter(|(epoch, _)| *epoch == core.state.epoch);
+            self.restart = heard.map(|(epoch, at)| (epoch, at, "answered its leader")).max(self.restart);
         }
         if message.kind == MessageKind::VoteResponse {
             let heard_at = self.candidate_heard_at.take();
@@ -210,6 +213,7 @@ mod tests {
     fn an_order_to_campaign_is_obeyed_at_once() {
         let ordered = || {
             let mut stage = following();
+            stage.see(1, ObservedEvent::AppliedUpTo { end: crate::ids::Offset(3), machine: 0 }).unwrap();
             stage.gets(1, 501, RaftMessage { kind: MessageKind::TimeoutNow, ..heartbeat(0) }).unwrap();
             stage
         };
