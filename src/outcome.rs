@@ -127,6 +127,12 @@ impl Outcome {
             Verdict::Passed | Verdict::Undecided(_) => None,
         }
     }
+
+    /// Whether a violation has shown only at the end, because something did not happen in time, or because the whole history is judged.
+    pub(crate) fn is_late(&self) -> bool {
+        let is_late = |violation: &Violation| is_liveness(violation.property) || self.settled_in.is_some();
+        matches!(&self.verdict, Verdict::Violated(violation) if is_late(violation))
+    }
 }
 
 /// How a command ends: the one table of exit codes. (The codes of `serve` and of Kafka's tools are Kafka's.)

@@ -17,6 +17,8 @@ use rand_chacha::ChaCha8Rng;
 #[derive(Clone, Debug)]
 pub struct Prng {
     stream: ChaCha8Rng,
+    /// Changes every word, in a branch of a simulated run; 0 changes none.
+    salt: u64,
 }
 
 impl Prng {
@@ -26,12 +28,24 @@ impl Prng {
         key[..8].copy_from_slice(&seed.to_le_bytes());
         let mut chacha = ChaCha8Rng::from_seed(key);
         chacha.set_stream(stream);
-        Prng { stream: chacha }
+        Prng { stream: chacha, salt: 0 }
+    }
+
+    /// From here on, each word is another one for each salt. The stream advances as without a salt.
+    pub(crate) fn set_salt(&mut self, salt: u64) {
+        self.salt = salt;
+    }
+
+    /// Grows with each draw.
+    pub(crate) fn position(&self) -> u128 {
+        self.stream.get_word_pos()
     }
 
     /// 64 random bits.
+    #[inline]
     pub fn word(&mut self) -> u64 {
-        self.stream.next_u64()
+        let word = self.stream.next_u64();
+        if self.salt == 0 { word } else { salted(word, self.salt) }
     }
 
     /// A number below `bound`, which must not be zero. (Lemire's multiply-and-shift; the bias is below 2⁻³² for the
@@ -64,6 +78,16 @@ impl Prng {
     }
 }
 
+/// A word that is independent of this one, and of those with other salts.
+#[cold]
+fn salted(word: u64, salt: u64) -> u64 {
+    // The finalizer of SplitMix64, whose every output bit depends on every input bit.
+    let mixed = word ^ salt.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    let mixed = (mixed ^ mixed >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let mixed = (mixed ^ mixed >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
+    mixed ^ mixed >> 31
+}
+
 /// With this, [`Prng`] is a [`rand::Rng`]. 32 bits are the lower half of a word, so that they cost one draw too.
 impl TryRng for Prng {
     type Error = Infallible;
@@ -89,7 +113,7 @@ impl SeedableRng for Prng {
     type Seed = [u8; 32];
 
     fn from_seed(seed: [u8; 32]) -> Prng {
-        Prng { stream: ChaCha8Rng::from_seed(seed) }
+        Prng { stream: ChaCha8Rng::from_seed(seed), salt: 0 }
     }
 
     /// Stream 0 of the seed, as [`Prng::new`] has it.
@@ -137,5 +161,19 @@ mod tests {
         assert_eq!(bytes[..8], own.word().to_le_bytes());
         assert_eq!(bytes[8..], own.word().to_le_bytes()[..3]);
         assert_eq!(theirs.word(), own.word());
+    }
+
+    #[test]
+    fn a_salt_changes_the_words_only_while_it_is_set() {
+        let words = |salt| {
+            let mut prng = Prng::new(1, 2);
+            [0, salt, 0].map(|salt| {
+                prng.set_salt(salt);
+                prng.word()
+            })
+        };
+        let [plain, one, other] = [0, 1, 2].map(words);
+        assert_eq!([one[0], one[2]], [plain[0], plain[2]]);
+        assert!(one[1] != plain[1] && one[1] != other[1]);
     }
 }

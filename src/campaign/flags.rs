@@ -9,6 +9,7 @@ use crate::campaign::{FindingList, Named};
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
+use crate::scenario::branch::Branch;
 use crate::scenario::overrides::{Override, OverrideError};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Fault, Scenario};
@@ -53,6 +54,8 @@ impl RunFlags {
             scenarios.iter_mut().for_each(|named| named.scenario.set_power_loss(model));
         }
         scenarios.iter_mut().for_each(|named| named.scenario.strict = self.strict);
+        let branches = Vec::from_iter(self.branch.iter().filter_map(|text| Branch::parse(text).ok()));
+        scenarios.iter_mut().for_each(|named| named.scenario.branches.clone_from(&branches));
         for property in &self.waive {
             tell(&format!("{property} is waived, so no run is checked for it"));
             scenarios.iter_mut().for_each(|named| named.scenario.waive(property));
@@ -95,15 +98,16 @@ impl RunFlags {
         RunFlags { known, ..self }
     }
 
-    /// The end of the names of result folders, which keeps real runs and different values of `--set` apart. Empty without these flags.
+    /// The end of the names of result folders, which keeps real runs, branches and different values of `--set` apart. Empty without
+    /// these flags.
     pub fn folder_suffix(&self) -> String {
         let real = if self.real { "-real" } else { "" };
-        if self.set.is_empty() {
-            return real.to_owned();
-        }
-        // No argument of a command contains a NUL.
-        let hash = Digest::of(self.set.join("\0").as_bytes());
-        format!("{real}-set-{:08x}", hash as u32)
+        let hashed = |flag: &str, values: &[String]| match values {
+            [] => String::new(),
+            // No argument of a command contains a NUL.
+            _ => format!("-{flag}-{:08x}", Digest::of(values.join("\0").as_bytes()) as u32),
+        };
+        format!("{real}{}{}", hashed("set", &self.set), hashed("branch", &self.branch))
     }
 
     /// The keys that the result of a run of this scenario stores.

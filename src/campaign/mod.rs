@@ -30,6 +30,7 @@ pub(crate) mod store;
 pub(crate) mod sweep;
 mod sweep_builder;
 pub(crate) mod verdict;
+pub(crate) mod why;
 mod workers;
 
 pub use crate::sim::world::finish::Finished;

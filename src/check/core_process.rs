@@ -37,7 +37,6 @@ pub(crate) struct CoreProcess {
     /// The end of its state machine, if the core tells that.
     pub applied: Option<Offset>,
     is_held_up: bool,
-    is_stopping: bool,
 }
 
 impl CoreProcess {
@@ -49,7 +48,6 @@ impl CoreProcess {
     /// Enters the beginning of a step of this node, and returns whether the process was held up before it.
     pub(super) fn enter(&mut self, node: usize, step: &CoreStep) -> bool {
         self.running_before = self.step.running;
-        self.is_stopping |= step.is_shutdown;
         let ran = step.running.saturating_sub(self.step.running);
         let is_held_up = step.clock.since(self.ran_at).saturating_sub(ran) > step.prompt();
         self.is_held_up = is_held_up;
@@ -97,7 +95,7 @@ impl Seen<'_> {
     /// The node of the observation, if it runs another core and has shown its state. A node that is asked to stop owes no step.
     pub(super) fn core_node(&self) -> Option<CoreNode<'_>> {
         let mirror = self.ledger.node(self.observation.node)?;
-        let (process, state) = (mirror.core.as_ref().filter(|process| !process.is_stopping)?, mirror.state?);
+        let (process, state) = (mirror.core.as_ref().filter(|process| !process.step.is_stopping)?, mirror.state?);
         let has_timeouts = self.allows(Allowance::LostCall);
         Some(CoreNode { mirror, state, step: &process.step, process, has_timeouts })
     }

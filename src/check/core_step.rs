@@ -34,7 +34,8 @@ pub struct CoreStep {
     pub(crate) message: Option<RaftMessage>,
     /// Whether the input asks a leader to leave: `resign`, `shutdown`, or a forwarded request for a transfer.
     pub(crate) is_asked_to_leave: bool,
-    pub(crate) is_shutdown: bool,
+    /// Whether this input or an earlier one is `shutdown`.
+    pub(crate) is_stopping: bool,
 }
 
 impl CoreStep {

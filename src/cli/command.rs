@@ -34,6 +34,7 @@ use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, complain_lines};
 use crate::cli::simulate::compare;
 use crate::cli::simulate::core;
+use crate::cli::simulate::diff;
 use crate::cli::simulate::export;
 use crate::cli::simulate::hunt;
 use crate::cli::simulate::keep;
@@ -44,6 +45,7 @@ use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
 use crate::cli::simulate::sweeps;
+use crate::cli::simulate::why;
 use crate::embedded;
 use crate::outcome::Exit;
 use crate::sim::adapter_protocol::CoreError;
@@ -70,6 +72,12 @@ enum Command {
     /// Finds the smallest scenario that fails like a given run.
     #[command(after_help = examples::SHRINK)]
     Shrink(shrink::Arguments),
+    /// Finds the event at which a failure became likely, and a branch that passes.
+    #[command(after_help = examples::WHY)]
+    Why(why::Arguments),
+    /// Shows where two runs part.
+    #[command(after_help = examples::DIFF)]
+    Diff(diff::Arguments),
     /// Turns a failure into a regression test that shows it for many seeds.
     #[command(after_help = examples::KEEP)]
     Keep(keep::Arguments),
@@ -175,9 +183,9 @@ fn with_tip_for_seed(mut error: clap::Error) -> clap::Error {
 
 /// The commands for real nodes have logs of their own.
 fn shows_progress(command: &Command) -> bool {
-    use Command::{Bench, Check, Core, Export, Hunt, Junit, Keep, Merge, Report, Run, Shrink, Sweep, Sweeps};
+    use Command::{Bench, Check, Core, Export, Hunt, Junit, Keep, Merge, Report, Run, Shrink, Sweep, Sweeps, Why};
     matches!(command, Run(_) | Sweep(_) | Junit(_) | Keep(_) | Shrink(_) | Merge(_) | Export(_) | Report(_))
-        || matches!(command, Hunt(_) | Core(_) | Bench(_) | Check(_) | Sweeps)
+        || matches!(command, Hunt(_) | Core(_) | Bench(_) | Check(_) | Sweeps | Why(_))
 }
 
 fn run(command: Command) -> ExitCode {
@@ -195,6 +203,8 @@ fn run(command: Command) -> ExitCode {
         Command::Junit(arguments) => ended(junit::command::run(&arguments)),
         Command::Keep(arguments) => ended(keep::run(&arguments)),
         Command::Shrink(arguments) => ended(shrink::run(&arguments)),
+        Command::Why(arguments) => ended(why::run(&arguments)),
+        Command::Diff(arguments) => ended(diff::run(&arguments)),
         Command::Merge(arguments) => ended(merge::run(&arguments)),
         Command::Compare(arguments) => ended(compare::run(&arguments)),
         Command::Export(arguments) => ended(export::run(&arguments)),

@@ -241,6 +241,11 @@ impl Client {
             history::Invocation::Authored { .. } => unreachable!("only a whole server has a workload of its own"),
         }
     }
+
+    /// Its streams of random numbers, for the branches of a simulated run.
+    pub(crate) fn random_numbers(&mut self) -> [&mut Prng; 2] {
+        [&mut self.session.prng, &mut self.workload.prng]
+    }
 }
 
 /// The workload has its own random stream, so that an additional retry does not change which operations it invokes.

@@ -39,7 +39,7 @@ use crate::time::{Instant, Timestamp};
 #[derive(Clone, Debug)]
 pub struct Session {
     config: Config,
-    prng: Prng,
+    pub(super) prng: Prng,
     connections: ConnectionPool,
     identity: ProducerIdentity,
     /// In the order of their invocation.

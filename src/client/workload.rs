@@ -37,7 +37,7 @@ pub use crate::client::producer::Acks;
 #[derive(Clone, Debug)]
 pub struct Workload {
     brief: ClientWork,
-    prng: Prng,
+    pub(super) prng: Prng,
     appends_in_flight_max: usize,
     values_per_append_max: u64,
     stage: Phase,

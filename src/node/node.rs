@@ -577,6 +577,11 @@ impl Node {
     fn hold_or_resume(&mut self, connection: ConnectionId, out: &mut Vec<Output>) {
         self.inbound.hold_or_resume(connection, &mut self.metrics, out);
     }
+
+    /// Its streams of random numbers, for the branches of a simulated run.
+    pub(crate) fn random_numbers(&mut self) -> [&mut Prng; 2] {
+        [&mut self.prng, self.replica.random_numbers()]
+    }
 }
 
 /// The API and the start of a request, if its version is served. ApiVersions has an answer for every version.

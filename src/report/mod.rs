@@ -31,6 +31,7 @@ pub(crate) mod bench;
 pub(crate) mod columns;
 pub(crate) mod comparison;
 pub(crate) mod content;
+pub(crate) mod difference;
 pub(crate) mod export;
 pub(crate) mod finding;
 pub(crate) mod history_page;

@@ -7,6 +7,7 @@ use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::plant::Plants;
 use crate::scenario::Fault;
+use crate::scenario::branch::Branches;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::power_loss::PowerLoss;
@@ -75,6 +76,8 @@ pub struct Plan {
     pub decisions: Decisions,
     /// Whether draws that are not decided come from the seed or are neutral (no fault).
     pub otherwise: DefaultDraw,
+    /// The events from which the run draws other random numbers.
+    pub branches: Branches,
     /// The number of seeds after which a sweep fails if some event that this scenario can reach never occurred.
     pub covers_within: u64,
     /// The amount of data at which a run is undecided, if it is not the default.
@@ -86,7 +89,7 @@ pub struct Plan {
 impl Plan {
     /// The same plan with all choices of a run fixed, and neutral ones for the rest.
     pub fn decided(&self, decisions: Decisions) -> Plan {
-        Plan { decisions, otherwise: DefaultDraw::Neutral, ..self.clone() }
+        Plan { decisions, otherwise: DefaultDraw::Neutral, branches: self.branches.as_written(), ..self.clone() }
     }
 
     /// The core of all nodes, if they have the same one, other than ours.

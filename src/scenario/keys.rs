@@ -47,6 +47,7 @@ pub const SCENARIO: &[&str] = &[
     "main_fault",
     "needs_pre_vote",
     "power_loss",
+    "branches",
     "decisions",
     "otherwise",
     "$schema",

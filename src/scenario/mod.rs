@@ -18,6 +18,7 @@
 //! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against `keys`.
 
 pub(crate) mod bandwidth;
+pub(crate) mod branch;
 pub(crate) mod combinations;
 pub(crate) mod core_settings;
 pub(crate) mod decisions;

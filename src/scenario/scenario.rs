@@ -8,6 +8,7 @@ use crate::check::kinds;
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
 use crate::scenario::bandwidth::Bandwidth;
+use crate::scenario::branch::{Branch, Branches};
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
@@ -66,6 +67,8 @@ pub struct Scenario {
     pub(crate) without: Vec<Fault>,
     /// Whether warnings fail, whatever the text says.
     pub(crate) strict: bool,
+    /// The branches of a command.
+    pub(crate) branches: Vec<Branch>,
     /// The model that counts instead of that of the text.
     power_loss: Option<PowerLoss>,
     /// The keys that count instead of those of the text.
@@ -111,6 +114,7 @@ impl Scenario {
             waived: Vec::new(),
             without: Vec::new(),
             strict: false,
+            branches: Vec::new(),
             power_loss: None,
             snapshots: None,
             operator: None,
@@ -171,6 +175,7 @@ impl Scenario {
         plan.power_loss = self.power_loss.unwrap_or(plan.power_loss);
         plan.faults.retain(|fault, _| !self.without.contains(fault));
         plan.strict |= self.strict;
+        plan.branches.given.clone_from(&self.branches);
         plan.snapshots = self.snapshots.unwrap_or(plan.snapshots);
         plan.quorum.is_dynamic |= self.operator.is_some();
         plan.operator = self.operator.or(plan.operator);
@@ -398,6 +403,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         datagram,
         shuffle_ties: optional(&object, "shuffle_ties", false, |node| reader.truth(node))?,
         decisions: optional(&object, "decisions", Decisions::new(), |node| read_decisions(reader, node))?,
+        branches: optional(&object, "branches", Branches::default(), |node| Branches::read(reader, node))?,
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
         data_bytes_max: object.get("data_bytes_max").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,

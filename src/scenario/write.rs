@@ -110,6 +110,7 @@ impl Plan {
             members.push(("power_loss", Value::text(self.power_loss.name())));
         }
         members.extend(self.upgrade.as_ref().map(|upgrade| ("upgrade", upgrade.to_value())));
+        members.extend((!self.branches.is_empty()).then(|| ("branches", self.branches.to_value())));
         members.extend([
             ("decisions", write_decisions(&self.decisions)),
             ("otherwise", Value::text(keys::word_for(OTHERWISE, &self.otherwise))),

@@ -8,9 +8,9 @@
 //! So a removed decision does not renumber the later ones. For the same reason the nemesis uses a separate stream for
 //! each fault ([`Stream::turn_to`]).
 //!
-//! Without decisions and recording, all this costs one branch for each draw.
+//! Without decisions, [branches](crate::scenario::branch) and recording, all this costs one branch for each draw.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -28,12 +28,18 @@ pub struct Decider {
 }
 
 /// The decisions of the plan, and all choices of the run.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct DecisionLog {
     decided: Decisions,
     otherwise: DefaultDraw,
     /// The choices so far, by stream.
     choices: RefCell<BTreeMap<String, Vec<Choice>>>,
+    /// That of the present branch.
+    salt: Cell<u64>,
+    /// Whether a branch has ended the decisions, so that all further choices are drawn.
+    is_free: Cell<bool>,
+    /// The streams that have drawn since the last look, once a caller has looked.
+    drawn: RefCell<Option<Vec<String>>>,
 }
 
 /// One numbered sequence of draws.
@@ -49,10 +55,14 @@ impl Decider {
     /// The decider of a plan. It records choices if the run is recorded.
     pub(crate) fn of(plan: &Plan, trace: Trace) -> Decider {
         let is_plain = plan.decisions.is_empty() && plan.otherwise == DefaultDraw::Seed && trace == Trace::Digest;
+        let is_plain = is_plain && plan.branches.is_empty();
         let log = || DecisionLog {
             decided: plan.decisions.clone(),
             otherwise: plan.otherwise,
             choices: RefCell::new(BTreeMap::new()),
+            salt: Cell::new(0),
+            is_free: Cell::new(false),
+            drawn: RefCell::new(None),
         };
         Decider { seed: plan.seed, log: (!is_plain).then(|| Rc::new(log())) }
     }
@@ -68,6 +78,33 @@ impl Decider {
         stream
     }
 
+    /// All streams draw with this salt from here on.
+    pub(crate) fn set_salt(&self, salt: u64) {
+        self.log.iter().for_each(|log| log.salt.set(salt));
+    }
+
+    /// The salt of the present branch.
+    pub(crate) fn salt(&self) -> u64 {
+        self.log.as_ref().map_or(0, |log| log.salt.get())
+    }
+
+    /// The seed of a new process of another core, from these numbers of its node.
+    pub(crate) fn seed_of_process(&self, node: u32, mut prng: Prng) -> u64 {
+        self.log.iter().for_each(|log| log.note_draw(|| format!("start {node}")));
+        prng.set_salt(self.salt());
+        prng.word() >> 11
+    }
+
+    /// All further choices are drawn, whatever the plan decides.
+    pub(crate) fn drop_decisions(&self) {
+        self.log.iter().for_each(|log| log.is_free.set(true));
+    }
+
+    /// The streams that have drawn since the last call, in a recorded run.
+    pub(crate) fn take_drawn(&self) -> Vec<String> {
+        self.log.as_ref().and_then(|log| log.drawn.replace(Some(Vec::new()))).unwrap_or_default()
+    }
+
     /// All choices of the run so far; empty if they are not recorded.
     pub fn decisions(&self) -> Decisions {
         let Some(log) = &self.log else { return Decisions::new() };
@@ -77,6 +114,12 @@ impl Decider {
 }
 
 impl DecisionLog {
+    fn note_draw(&self, name: impl FnOnce() -> String) {
+        if let Some(drawn) = &mut *self.drawn.borrow_mut() {
+            drawn.push(name());
+        }
+    }
+
     fn decide(&self, name: &str, neutral: Choice, drawn: Choice) -> Choice {
         let mut choices = self.choices.borrow_mut();
         if !choices.contains_key(name) {
@@ -85,6 +128,7 @@ impl DecisionLog {
         let made = choices.get_mut(name).expect("invariant: the list was just added");
         let decided = self.decided.get(name).and_then(|decided| decided.get(&(made.len() as u64)));
         let choice = match (decided, self.otherwise) {
+            _ if self.is_free.get() => drawn,
             (Some(&choice), _) => choice,
             (None, DefaultDraw::Seed) => drawn,
             (None, DefaultDraw::Neutral) => neutral,
@@ -107,11 +151,16 @@ impl Stream {
     /// decision changes no later draw.
     #[inline]
     pub fn decide(&mut self, neutral: Choice, draw: impl FnOnce(&mut Prng) -> Choice) -> Choice {
+        let position = self.log.as_ref().map(|log| {
+            self.prng.set_salt(log.salt.get());
+            self.prng.position()
+        });
         let drawn = draw(&mut self.prng);
-        match &self.log {
-            None => drawn,
-            Some(log) => log.decide(&self.name, neutral, drawn),
+        let Some(log) = &self.log else { return drawn };
+        if position != Some(self.prng.position()) {
+            log.note_draw(|| self.name.clone());
         }
+        log.decide(&self.name, neutral, drawn)
     }
 
     /// A number from `least` to `most`, both included; neutral is the least.
@@ -175,7 +224,7 @@ mod tests {
 
     fn decider(decided: &[(u64, u64)], otherwise: DefaultDraw) -> Decider {
         let decided = Decisions::from([("nemesis".to_owned(), decided.iter().copied().collect())]);
-        let log = DecisionLog { decided, otherwise, choices: RefCell::new(BTreeMap::new()) };
+        let log = DecisionLog { decided, otherwise, ..DecisionLog::default() };
         Decider { seed: 1, log: Some(Rc::new(log)) }
     }
 
@@ -224,7 +273,7 @@ mod tests {
         let decided = seeded.decisions();
         assert_eq!(decided["nemesis"].len(), 5);
         assert_eq!(decided["fault 0"].len(), 2);
-        let log = DecisionLog { decided, otherwise: DefaultDraw::Neutral, choices: RefCell::new(BTreeMap::new()) };
+        let log = DecisionLog { decided, otherwise: DefaultDraw::Neutral, ..DecisionLog::default() };
         assert_eq!(draw(&Decider { seed: 2, log: Some(Rc::new(log)) }), drawn);
     }
 }

@@ -14,6 +14,7 @@ use crate::sim::adapter_protocol::{CoreError, Cores, ForeignNodes};
 use crate::sim::cluster::faults::enacted::TimedAction;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
+use crate::sim::world::branching::{DrawNotes, DrawingEvent};
 use crate::time::Instant;
 use crate::trace::packed::PackedEvents;
 use crate::trace::recorder::Trace;
@@ -40,6 +41,8 @@ pub(crate) struct Runner<'r> {
     pub properties: Vec<Box<dyn Property>>,
     /// Whether the caller takes the earlier events of a long run from [`Played::earlier`].
     pub packs_events: bool,
+    /// Whether the caller wants [`Played::draws`].
+    pub notes_draws: bool,
 }
 
 /// A run that is over.
@@ -59,12 +62,14 @@ pub struct Played {
     pub missed_steps: Vec<MissedStep>,
     /// Empty unless the run was recorded.
     pub timeline: Vec<Entry>,
+    /// The events that have drawn random numbers, if the runner was asked for them.
+    pub(crate) draws: Vec<DrawingEvent>,
 }
 
 impl<'r> Runner<'r> {
     /// A runner that goes on to the end, with the built-in properties.
     pub fn new(options: RunOptions) -> Runner<'r> {
-        Runner { options, is_wanted: &|| true, properties: Vec::new(), packs_events: false }
+        Runner { options, is_wanted: &|| true, properties: Vec::new(), packs_events: false, notes_draws: false }
     }
 
     /// Runs a plan with kraftbed's own nodes.
@@ -99,11 +104,13 @@ impl<'r> Runner<'r> {
             is_stopped.set(is_stopped.get() || !(self.is_wanted)());
             !is_stopped.get()
         };
+        let mut draws = self.notes_draws.then(DrawNotes::default);
         for step in 0u64.. {
             let has_questions = world.cluster.cores().have_questions();
             if has_questions {
                 world.await_answers().await;
             }
+            draws.iter_mut().for_each(|notes| world.note_draws(notes));
             // A single answer of another core can take long.
             let is_due = has_questions || is_stopped.get() || step.is_multiple_of(STEPS_BETWEEN_CALLS);
             if world.events() >= most || (is_due && !is_wanted()) || !world.step_while(self.options.until, &is_wanted) {
@@ -122,8 +129,9 @@ impl<'r> Runner<'r> {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
         finished.outcome.doubt_expectations(&plan, &missed_steps);
+        let (prevented, draws) = (Vec::new(), draws.unwrap_or_default().events);
         let mut played =
-            Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline };
+            Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline, draws };
         played.drop_figures_if_in_vain();
         if matches!(played.finished.outcome.verdict, Verdict::Violated(_)) {
             played.try_unpack();
@@ -157,8 +165,8 @@ impl Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.cluster.monitor_mut().run_judge_mut().on_core_error(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
-        let (actions, prevented, warnings, missed_steps, timeline) = Default::default();
-        Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline }
+        let (actions, prevented, warnings, missed_steps, timeline, draws) = Default::default();
+        Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline, draws }
     }
 }
 

@@ -99,4 +99,5 @@ mod upgrades;
 mod voter_scenarios;
 mod waiting;
 mod warnings;
+mod why;
 mod workloads;

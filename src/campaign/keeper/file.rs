@@ -43,6 +43,7 @@ pub(super) fn text(mut file: Value, about: &str, kept: &Kept) -> String {
 fn portable(mut file: Value) -> Value {
     for key in [
         "seed",
+        "branches",
         "decisions",
         "otherwise",
         "core",

@@ -161,7 +161,7 @@ impl Search<'_> {
 
     /// The plan of a run with the settings that its seed drew for the core, and with only the waivers that any core needs.
     fn for_all_seeds(&self, plan: &Plan) -> Plan {
-        let mut general = Plan { decisions: Decisions::new(), ..plan.clone() };
+        let mut general = Plan { decisions: Decisions::new(), branches: Default::default(), ..plan.clone() };
         for core in general.cores.values_mut() {
             let (command, words) = split_settings(core);
             let given = words.into_iter().filter(|word| word.contains('=')).map(str::to_owned);

@@ -11,8 +11,7 @@ use crate::adapters::runner::take_turns;
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
 use crate::campaign::workers::Workers;
 use crate::check;
-use crate::check::is_liveness;
-use crate::outcome::{Outcome, Verdict};
+use crate::outcome::Outcome;
 use crate::scenario::drawn::Plan;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::RunOptions;
@@ -39,13 +38,12 @@ pub struct Failed {
 impl Failed {
     /// How this run failed; `None` if it did not.
     pub fn of(outcome: &Outcome) -> Option<Failed> {
-        let Verdict::Violated(violation) = &outcome.verdict else { return None };
         Some(Failed {
             signature: outcome.signature()?,
             at: outcome.virtual_time,
             events: outcome.events,
             operations: outcome.operations,
-            is_late: is_liveness(violation.property) || outcome.settled_in.is_some(),
+            is_late: outcome.is_late(),
         })
     }
 }

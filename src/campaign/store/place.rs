@@ -127,10 +127,10 @@ fn recorded_files(folder: &Path) -> impl Iterator<Item = PathBuf> {
     names.into_iter().map(|name| folder.join(name))
 }
 
-/// The files that `shrink` and `export` have added to a result.
+/// The files that `shrink`, `why` and `export` have added to a result.
 fn derived_files(folder: &Path) -> impl Iterator<Item = PathBuf> {
     let exports = Target::ALL.map(|target| (target.file(), Purpose::Export));
-    let all = exports.into_iter().chain([(SMALLER, Purpose::SmallerScenario)]);
+    let all = exports.into_iter().chain([(SMALLER, Purpose::SmallerScenario), (files::WHY, Purpose::DecisiveEvents)]);
     all.filter_map(|(name, purpose)| Some(folder.join(name)).filter(|file| outputs::is_earlier(file, purpose)))
 }
 

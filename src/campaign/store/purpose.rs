@@ -22,6 +22,8 @@ pub(crate) enum Purpose {
     /// In any format of `export`.
     Export,
     SmallerScenario,
+    /// `why.json`.
+    DecisiveEvents,
     /// The delays of one run of a JUnit test.
     TestRun,
     History,
@@ -49,6 +51,7 @@ impl Purpose {
             Purpose::BenchPage => "page of `bench`",
             Purpose::Export => "file of `export`",
             Purpose::SmallerScenario => "scenario of `shrink`",
+            Purpose::DecisiveEvents => "result of `why`",
             Purpose::TestRun => "run of `junit`",
             Purpose::History => "history",
             Purpose::CoverageSummary => "summary of coverage",
@@ -83,6 +86,7 @@ impl Purpose {
                 r#"^\{"version":1,"unit":"ns","events":\["#,
             ],
             Purpose::SmallerScenario => &[r#"^\{\s*"about": "The violation of .* with seed \d+, made smaller\.""#],
+            Purpose::DecisiveEvents => &[r#"^\{\s*"chances": ?\["#],
             Purpose::TestRun => &[r#"^\{"version":\d+,"subject":\{"source":"#],
             Purpose::History => &[r#"^\{"kraftbed_history":"#],
             Purpose::CoverageSummary => &[r"^coverage of .*: (\d+\.\d%, \d+ of |not measured yet\n)"],

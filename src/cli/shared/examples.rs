@@ -31,6 +31,19 @@ Examples:
 
 Exit codes: 0 a smaller scenario was written; 4 the run does not fail.";
 
+pub const WHY: &str = "\
+Examples:
+  kraftbed why standard --seed 2 --plant restarts_as_leader    the answer goes to the folder of the run's result, too
+
+The search runs a few hundred branches of the failed run. Each equals that run up to an event, and draws other random
+numbers from there on. The event that it names is a draw, such as the choice of a fault, and need not be the bug itself.
+
+Exit codes: 0 an answer was written; 4 the run does not fail.";
+
+pub const DIFF: &str = "\
+Compare a failure with the passing branch that `why` names, or one seed before and after a change of the code. The exit code
+is 0 whether or not the runs differ.";
+
 pub const KEEP: &str = "\
 Examples:
   kraftbed keep standard --seed 2 --plant restarts_as_leader    writes a file into the folder kept

@@ -34,6 +34,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
     ("sweep", "seeds seed-base jobs core max-fail verbose", SIMULATION),
     ("junit", "class-path kafka seeds seed shrink", TESTS),
     ("shrink", "seed core out", SIMULATION),
+    ("why", "seed core jobs time-limit", SIMULATION),
     ("keep", "out seed core time-limit", SIMULATION),
     ("check", "model input-format time-limit output-format", HISTORY),
     ("bench", "nodes record-bytes rate time bootstrap-server", QUORUM),
@@ -41,7 +42,10 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 ];
 
 const SIMULATION: Groups = &[
-    ("Runs", "seed seeds seed-base plant power-loss without waive strict library shipped partition check-determinism"),
+    (
+        "Runs",
+        "seed seeds seed-base plant power-loss without waive strict branch library shipped partition check-determinism",
+    ),
     ("Limits", "jobs until time-limit runs-max events-max max-fail complete"),
     ("Real nodes", "real node-program"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),

@@ -29,7 +29,7 @@ pub(crate) fn with_groups(program: Command) -> Command {
 
 const GROUPS: &[(&str, &[&str])] = &[
     ("Simulate", &["run", "sweep", "junit", "hunt", "list"]),
-    ("Read results", &["report", "shrink", "keep", "export", "merge", "compare"]),
+    ("Read results", &["report", "why", "diff", "shrink", "keep", "export", "merge", "compare"]),
     ("Test your own server, application or Raft library", &["core"]),
     ("Check recorded histories", &["check"]),
     ("Run a real quorum", &["quorum", "serve", "storage", "features", "dump-log"]),

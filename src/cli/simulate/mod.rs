@@ -11,6 +11,7 @@ pub(crate) mod core_name;
 mod core_new;
 mod core_update;
 mod debug;
+pub(crate) mod diff;
 pub(crate) mod environment;
 pub(crate) mod export;
 mod failed_run;
@@ -44,3 +45,4 @@ mod ticket;
 #[cfg(test)]
 mod verdict_laws;
 mod warnings;
+pub(crate) mod why;

@@ -81,7 +81,8 @@ fn played(RealRun { outcome, history, files, states, timeline, missed_steps }: R
     let (decisions, core_log) = Default::default();
     let finished = Finished { outcome, history, disks: files, decisions, core_log };
     let (actions, earlier, prevented, warnings) = Default::default();
-    let mut played = Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline };
+    let mut played =
+        Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline, draws: Vec::new() };
     played.drop_figures_if_in_vain();
     played
 }

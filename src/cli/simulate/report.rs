@@ -79,6 +79,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
 
+/// Writes the page of a run again.
+pub(super) fn write_page(folder: &Path) -> Result<(), String> {
+    files::put_at_once(&folder.join(files::PAGE), of_run(folder)?.as_bytes()).map_err(|error| error.to_string())
+}
+
 fn of_run(folder: &Path) -> Result<String, String> {
     let [verdict_file, trace_file] = FILES_READ.map(|file| folder.join(file));
     if !verdict_file.exists() {

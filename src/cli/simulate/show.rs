@@ -187,6 +187,11 @@ pub(crate) fn stored_failure(
     if let Some(Stored { folder, subject }) = stored {
         text.push_str(&format!("files: {}\n", plain::line(folder.display())));
         text.push_str(&format!("page: {}\n", plain::line(folder.join(files::PAGE).display())));
+        // Real nodes have no digest, and cannot branch.
+        if outcome.is_late() && outcome.digest != 0 {
+            let folder = plain::path_word(folder.as_os_str().as_bytes());
+            text.push_str(&format!("find the decisive event: {} why {folder}\n", program()));
+        }
         if let Some(subject) = subject {
             let [folder, subject] = [folder.as_os_str().as_bytes(), subject.as_bytes()].map(plain::path_word);
             text.push_str(&format!("all about a subject: {} report {folder} --subject {subject}\n", program()));

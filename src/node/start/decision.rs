@@ -29,7 +29,7 @@ pub struct Ready {
     pub recovered: Recovered,
     layout: Layout,
     kafka_writes: KafkaWrites,
-    prng: Prng,
+    pub(crate) prng: Prng,
 }
 
 /// Reads a formatted directory with these files, and decides whether and how its node starts.

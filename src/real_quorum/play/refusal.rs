@@ -86,6 +86,7 @@ fn impossible_key(plan: &Plan) -> Option<(&'static str, &'static str)> {
             "decisions",
             "the choices in `decisions`; name the scenario that this run came from",
         ),
+        (!plan.branches.is_empty(), "branches", "branches"),
         (plan.operator.is_some(), "workload", "an operator with random goals; change the voters in steps"),
         (plan.settings.old_voters > 0, "settings", "`old_voters`"),
         (plan.quorum.bootstrap_name, "settings", "`bootstrap_name`"),

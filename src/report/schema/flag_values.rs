@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::check;
 use crate::plant::Plant;
+use crate::scenario::branch::Branch;
 use crate::scenario::overrides::Override;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Fault, nearest};
@@ -91,6 +92,11 @@ pub(super) fn plant(text: &str) -> Result<String, String> {
 /// Checks a value of `--set`.
 pub(crate) fn key_and_value(text: &str) -> Result<String, String> {
     Override::parse(text).map(|_| text.to_owned())
+}
+
+/// Checks a value of `--branch`.
+pub(crate) fn branch(text: &str) -> Result<String, String> {
+    Branch::parse(text).map(|branch| branch.to_string()).map_err(|expected| format!("expected {expected}"))
 }
 
 /// Checks the value of `--power-loss`.

@@ -123,6 +123,12 @@ pub struct RunFlags {
     #[arg(help = "Do not check this property, or this kind of violation, to see the failures behind a bug that ends most runs \
         early. May be given several times.")]
     pub waive: Vec<String>,
+    /// Each `--branch`, in the order of the run.
+    #[flag("--branch", Shards, Baseline)]
+    #[arg(long, value_name = "EVENT:SALT", value_parser = values::branch)]
+    #[arg(help = "Draw other random numbers from this event on, as in 5120:1 or 2.5s:1. Each salt gives other numbers, and the \
+        salt 0 those of the seed again. May be given several times, in the order of the run.")]
+    pub branch: Vec<String>,
     /// `--until`, in nanoseconds.
     #[flag("--until", Shards, Baseline, ResolvedFile)]
     #[arg(skip)]

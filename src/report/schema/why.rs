@@ -63,3 +63,30 @@ pub(crate) struct PassingBranch {
     /// The command that runs it.
     pub replay: String,
 }
+
+/// `diff --output-format json`. Each pair has the first run first.
+#[derive(Debug, Serialize)]
+pub(crate) struct DiffOutput {
+    /// The number of events that both traces begin with.
+    pub common_events: u64,
+    /// The next changes of roles, faults and other notable events that the other run lacks.
+    pub consequences: [Vec<DifferingEvent>; 2],
+    /// Whether the traces are the same.
+    pub equal: bool,
+    /// The first event of each run that the other one lacks at any time; null if there is none.
+    pub first: [Option<DifferingEvent>; 2],
+    /// If the first event that differs has only another time: that event in each run.
+    pub shift: Option<[DifferingEvent; 2]>,
+}
+
+/// An event of a trace.
+#[derive(Debug, Serialize)]
+pub(crate) struct DifferingEvent {
+    pub at_nanoseconds: u64,
+    /// As in `events.jsonl`.
+    pub id: u64,
+    /// Such as `n1`, `c0` or `world`.
+    pub place: String,
+    /// In words, with the fields of a message.
+    pub what: String,
+}

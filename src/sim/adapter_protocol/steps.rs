@@ -20,6 +20,8 @@ pub(crate) struct Steps {
     open: BTreeMap<u64, Operation>,
     /// See [`crate::check::core_step::CoreStep::last_told`].
     pub last_told: Option<(usize, Epoch)>,
+    /// Whether it has been asked to stop.
+    pub is_stopping: bool,
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -138,7 +138,8 @@ impl Cluster<'_> {
         self.hosts[host].remove_missing_orphans();
         let now = self.hosts[host].clock.read(self.now);
         let state = &mut self.hosts[host];
-        let Decision { repairs, ready } = *state.decision.take().expect("invariant: the start has decided");
+        let Decision { repairs, mut ready } = *state.decision.take().expect("invariant: the start has decided");
+        ready.prng.set_salt(self.decider.salt());
         let (shown, discarded) = (ready.recovered.clone(), repairs.discarded);
         state.state = State::Down;
         state.identity.starts_with(&shown.meta);

@@ -1,16 +1,28 @@
 //! The queue of a cluster: the next event, and its effects.
 
+use crate::prng::Prng;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
+use crate::sim::hosts::State;
 use crate::sim::net::HostState;
 use crate::sim::scheduled::{ClusterEvent, Scheduled, Timer};
 use crate::time::Instant;
+use crate::trace::Place;
 
 impl Cluster<'_> {
     /// Sets a timer of a driver. No timer can be cancelled, so a driver ignores those that it no longer needs.
     pub(crate) fn set_timer(&mut self, at: Instant, timer: Timer) {
         self.queue.push(at, Scheduled::Driver(timer));
+    }
+
+    /// Shows the random numbers that each running node of kraftbed has of its own.
+    pub(crate) fn visit_own_numbers(&mut self, visit: &mut dyn FnMut(Place, &mut Prng)) {
+        for host in self.roster.nodes() {
+            if let State::Up(node) = &mut self.hosts[host].state {
+                node.random_numbers().into_iter().for_each(|prng| visit(Place::Node(host.0), prng));
+            }
+        }
     }
 
     /// Takes the earliest event from the queue, and lets its time come.

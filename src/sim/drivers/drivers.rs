@@ -34,6 +34,7 @@ use crate::sim::drivers::workload::servers::AuthoredClients;
 use crate::sim::drivers::workload::{self, Workload};
 use crate::sim::net::Arrival;
 use crate::sim::scheduled::Timer;
+use crate::trace::Place;
 
 /// The drivers that act on one cluster.
 #[derive(Debug)]
@@ -50,6 +51,8 @@ pub(crate) struct Drivers {
     aimed_reads: AimedReads,
     moments: Moments,
     pub(super) ending: Ending,
+    /// The random numbers of the clients and the operator of a whole server.
+    server_draws: Rc<RefCell<Prng>>,
 }
 
 impl Drivers {
@@ -63,11 +66,12 @@ impl Drivers {
             planned_crashes: PlannedCrashes::new(cluster),
             workload: workload::of(cluster, &server_draws),
             authored: AuthoredClients::of(cluster),
-            operator: cluster.clients().operator().map(|host| Operator::new(host, decider, server_draws)),
+            operator: cluster.clients().operator().map(|host| Operator::new(host, decider, Rc::clone(&server_draws))),
             spot_checks: SpotChecks::new(decider),
             aimed_reads: AimedReads::default(),
             moments: Moments::new(cluster),
             ending: Ending::new(plan, decider),
+            server_draws,
         }
     }
 
@@ -85,6 +89,13 @@ impl Drivers {
             Timer::OverdueCrash => self.inject_overdue_crashes(cluster),
             Timer::Phase => self.advance_phase(cluster),
         }
+    }
+
+    /// Shows the random numbers of the clients, which are no streams of the simulator.
+    pub fn visit_own_numbers(&mut self, visit: &mut dyn FnMut(Place, &mut Prng)) {
+        self.workload.visit_own_numbers(visit);
+        visit(Place::World, &mut self.server_draws.borrow_mut());
+        self.authored.iter_mut().for_each(|clients| visit(Place::World, &mut clients.draws));
     }
 
     /// The progress of the run after its faults.

@@ -3,9 +3,11 @@
 //! | file | job |
 //! |---|---|
 //! | [`world`] | the loop |
+//! | `branching` | other random numbers from an event on |
 //! | `finish` | the results |
 //! | [`size`] | counts of objects that must not accumulate |
 
+pub(crate) mod branching;
 #[cfg(test)]
 mod damage_tests;
 pub(crate) mod finish;

@@ -37,6 +37,7 @@ const SECTIONS: &[(&str, &[&str])] = &[
         &["junit/reports", "junit/results", "junit/run::Ending", "junit/run::MetLimit", "junit/deaths"],
     ),
     ("The output of shrink and keep", &["report/schema/searches"]),
+    ("why.json, and the output of why and diff", &["report/schema/why"]),
     ("The output of compare", &["report/schema/compare"]),
     ("The output of a sweep with several values", &["report/schema/values"]),
     ("The output of hunt", &["report/schema/hunt"]),

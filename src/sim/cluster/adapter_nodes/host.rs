@@ -104,7 +104,7 @@ impl Cluster<'_> {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
         });
         let mut start = Start {
-            seed: state.incarnation_prng(plan).word() >> 11,
+            seed: self.decider.seed_of_process(host.0, state.incarnation_prng(plan)),
             voters: &voters,
             observers: &observers,
             settings,

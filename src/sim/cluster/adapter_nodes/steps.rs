@@ -43,6 +43,8 @@ impl Cluster<'_> {
         let running = node.steps.begin(fields, now, idle_until);
         let last_step = replace(&mut node.steps.began_at, now);
         let last_told = replace(&mut node.steps.last_told, told);
+        node.steps.is_stopping |= kind == "shutdown";
+        let is_stopping = node.steps.is_stopping;
         let sound_nodes = self.sound_nodes(host);
         // A broken connection has lost messages, although no fault may be in force any more.
         let prompt_nodes =
@@ -61,7 +63,7 @@ impl Cluster<'_> {
             clock,
             message,
             is_asked_to_leave,
-            is_shutdown: kind == "shutdown",
+            is_stopping,
         };
         self.show(Some(host), ObservedEvent::CoreStep(&step));
         match *fields {
@@ -89,9 +91,14 @@ impl Cluster<'_> {
         self.roster.nodes().filter(is_sound).fold(0, |all, node| all | 1 << node.0)
     }
 
-    /// The nodes whose link to this node has been reliable since that time.
+    /// The nodes whose link to this node has been reliable since that time. A node that stops may keep its sockets open, and answer nothing.
     fn prompt_nodes(&self, own: HostId, since: Instant) -> Nodes {
-        let prompt = self.roster.nodes().filter(|&node| self.network.is_reliable_since((own, node), since));
+        let is_stopping =
+            |node: HostId| matches!(&self.hosts[node].state, State::Foreign(process) if process.steps.is_stopping);
+        let prompt = self
+            .roster
+            .nodes()
+            .filter(|&node| !is_stopping(node) && self.network.is_reliable_since((own, node), since));
         prompt.fold(0, |all, node| all | 1 << node.0)
     }
 

@@ -8,6 +8,7 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::client::{self, Client, ClientWork, Config, Event, Output};
 use crate::interpreter::clients;
+use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -20,6 +21,7 @@ use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
+use crate::trace::Place;
 
 /// All clients of the workload.
 #[derive(Debug)]
@@ -64,6 +66,12 @@ impl KafkaClients {
 }
 
 impl Workload for KafkaClients {
+    fn visit_own_numbers(&mut self, visit: &mut dyn FnMut(Place, &mut Prng)) {
+        for (number, client) in (0..).zip(&mut self.clients) {
+            client.random_numbers().into_iter().for_each(|prng| visit(Place::Client(number), prng));
+        }
+    }
+
     fn start(&mut self, cluster: &mut Cluster<'_>) {
         (0..self.clients.len() as u32).for_each(|client| cluster.set_timer(Instant::ZERO, Timer::Client(client)));
     }

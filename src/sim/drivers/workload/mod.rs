@@ -23,6 +23,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::{Answer, Cluster, NodeEvent};
 use crate::sim::drivers::operator::Operator;
+use crate::trace::Place;
 
 /// The clients of a run.
 pub(crate) trait Workload: fmt::Debug {
@@ -43,6 +44,9 @@ pub(crate) trait Workload: fmt::Debug {
 
     /// Goes on with the check at the end. It is called again and again after the faults.
     fn check(&mut self, cluster: &mut Cluster<'_>, operator: Option<&Operator>) -> Check;
+
+    /// Shows the random numbers that each client has of its own.
+    fn visit_own_numbers(&mut self, _visit: &mut dyn FnMut(Place, &mut Prng)) {}
 
     /// The number of clients that have work left.
     fn unfinished(&self) -> usize {

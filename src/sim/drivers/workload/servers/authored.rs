@@ -21,7 +21,7 @@ use crate::time::Instant;
 #[derive(Debug)]
 pub(crate) struct AuthoredClients {
     workload: DrawnWorkload,
-    draws: Prng,
+    pub(crate) draws: Prng,
     /// By client: when it invoked its last operation.
     invoked_at: Vec<Instant>,
     is_set_up: bool,
