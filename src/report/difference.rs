@@ -3,12 +3,12 @@
 //! One later packet shifts all events after it, and reorders those of different nodes. So events are compared by their place and
 //! content alone: the n-th such event of one trace matches the n-th of the other. An event without a match is a real difference.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::raft::note::Note;
 use crate::scenario::Fault;
 use crate::text::plain::{self, counted};
-use crate::trace::event::State;
+use crate::trace::event::{SnapshotEvent, State};
 use crate::trace::{Event, EventKind, Place, words};
 
 /// The differences between two traces. Each pair has the first trace first.
@@ -38,7 +38,9 @@ impl<'e> Difference<'e> {
         let first = [0, 1].map(|side| unmatched[side].iter().copied().find(|event| !is_routine(event)));
         let consequences = [0, 1].map(|side| {
             let is_next = |event: &&Event| is_notable(event) && first[side].is_none_or(|first| first.id != event.id);
-            unmatched[side].iter().copied().filter(is_next).take(CONSEQUENCES_MAX).collect()
+            let mut shown = BTreeSet::new();
+            let next = unmatched[side].iter().copied().filter(is_next);
+            next.filter(|event| shown.insert(content(event))).take(CONSEQUENCES_MAX).collect()
         });
         let is_equal = rests.iter().all(|rest| rest.is_empty());
         Difference { common, is_equal, shift: shift(rests, &contents), first, consequences }
@@ -123,7 +125,7 @@ fn is_notable(event: &Event) -> bool {
         EventKind::Fault(act) => act.kind.is_some_and(|kind| !OF_SINGLE_OPERATIONS.contains(&kind)),
         EventKind::State(state) => matches!(
             state,
-            State::Snapshot { .. } | State::Voters { .. } | State::EntriesCut { .. } | State::Leads { .. }
+            State::Snapshot { event: SnapshotEvent::Installed | SnapshotEvent::Abandoned, .. } | State::Voters { .. } | State::EntriesCut { .. } | State::Leads { .. }
         ),
         EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Violated(_) => true,
         _ => false,

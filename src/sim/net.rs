@@ -434,6 +434,7 @@ impl Network {
 
     fn reset(&mut self, world: &mut Context<'_>, number: u32) {
         self.disturb(self.hosts_of(number, 0), world.now);
+        self.mark_unreliable(self.hosts_of(number, 0), world.now);
         self.connections[number].is_in_backlog = false;
         for lane in 0..2 {
             self.drop_unsent(number, lane);

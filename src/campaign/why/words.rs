@@ -73,7 +73,9 @@ pub(crate) fn drawn(event: &DrawingEvent) -> Vec<String> {
         return vec!["the first timers and faults of the run".to_owned()];
     }
     let mut all = Vec::new();
-    for words in event.sources.iter().map(of_source) {
+    let is_main = |source: &&DrawSource| !matches!(source, DrawSource::Stream(name) if BYSTANDERS.contains(&&**name));
+    let has_main = event.sources.iter().any(|source| is_main(&source));
+    for words in event.sources.iter().filter(|source| !has_main || is_main(source)).map(of_source) {
         all.extend((!all.contains(&words)).then_some(words));
     }
     all
@@ -93,14 +95,19 @@ fn of_source(source: &DrawSource) -> String {
         "clock" => format!("the clock of n{number}"),
         "restart" => format!("the time or course of a restart of n{number}"),
         "start" => format!("the seed of the next process of n{number}"),
-        "nemesis" | "fault" | "outage" => "the time, kind or target of a fault".to_owned(),
+        "nemesis" | "fault" | "outage" | "role" | "answers" | "drills" => "the time, kind or target of a fault".to_owned(),
         "stops" | "slips" => "whether a fault hits a file operation".to_owned(),
         "script" => "a choice in a step of the scenario".to_owned(),
         "goals" | "operator" => "a request of the operator".to_owned(),
+        "audit" | "spot" => "a check of a node".to_owned(),
+        "compression" => "the compression of a client's batch".to_owned(),
         "ties" => "the order of simultaneous events".to_owned(),
         _ => format!("a choice of the stream `{name}`"),
     }
 }
+
+/// The streams that draw beside most other choices, and are named only if no other one has drawn.
+const BYSTANDERS: [&str; 3] = ["audit", "spot checks", "ties"];
 
 /// The fewest branches from the start that support an answer.
 const RUNS_MIN: u64 = 8;

@@ -5,6 +5,7 @@
 //!
 //! kraftbed's own node commits in the step that makes the majority. Another core has a twentieth of an election timeout of
 //! [running time](crate::check::core_step), and only the acknowledgements of [reliable](crate::check::core_process) peers count.
+//! If its calls time out, it may also ignore the response to entries that it has sent again.
 //!
 //! A Fetch counts only after a record of the leader's own epoch, because such a Fetch cannot diverge. One below the start of the log
 //! gets a snapshot, and does not count (R15).
@@ -14,6 +15,7 @@
 use std::time::Duration;
 
 use crate::check::core_process::node_of;
+use crate::check::deliveries::Content;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::raft_message::{MessageKind, RaftMessage};
@@ -39,8 +41,18 @@ struct Leadership {
     first_end: Option<Offset>,
     /// By dense number.
     acknowledged: Vec<Offset>,
+    /// By dense number, for a core whose calls time out.
+    sent: Vec<SentEntries>,
     /// The end that another core owes as its high watermark, and the running time since which it does.
     owed: Option<(Offset, Duration)>,
+}
+
+/// The appends to one peer.
+#[derive(Clone, Copy, Debug, Default)]
+struct SentEntries {
+    end: Offset,
+    /// The end of the entries that it has sent more than once.
+    repeated_end: Offset,
 }
 
 impl BuiltIn for CommitsArePrompt {
@@ -54,7 +66,7 @@ impl BuiltIn for CommitsArePrompt {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::CORE_STEP | Interests::ELECTION | Interests::VOTERS
+        Interests::STEP | Interests::CORE_STEP | Interests::SENDS | Interests::ELECTION | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
@@ -73,6 +85,12 @@ impl BuiltIn for CommitsArePrompt {
                 let message = step.message.as_ref();
                 self.acknowledgements += u64::from(message.is_some_and(|it| leadership.on_message(leader, it)));
                 missed.map_or(Ok(()), |kind| self.doubted(seen, kind))
+            }
+            ObservedEvent::Sends(message) => {
+                if seen.core_node().is_some_and(|core| core.has_timeouts()) {
+                    leadership.on_sent(message);
+                }
+                Ok(())
             }
             _ if leadership.epoch != leader.epoch || mirror.before.is_none_or(|it| it.role != RoleKind::Leader) => {
                 *leadership = Leadership { epoch: leader.epoch, ..Leadership::default() };
@@ -111,14 +129,25 @@ impl Leadership {
 
     /// Returns whether the message is an acknowledgement.
     fn on_message(&mut self, leader: &State, message: &RaftMessage) -> bool {
+        let repeated_end = self.sent.get(message.peer).map(|sent| sent.repeated_end);
         let known = of_node(&mut self.acknowledged, message.peer);
         let end = message.acknowledged(leader.epoch).filter(|end| (leader.log_start..=leader.log_end).contains(end));
+        let end = end.filter(|end| Some(*end) > repeated_end);
         // A Fetch takes back what the voter said before, because the voter may have lost its disk.
         if message.kind == MessageKind::Fetch && message.epoch == Some(leader.epoch) {
             *known = Offset::ZERO;
         }
         *known = end.unwrap_or_default().max(*known);
         end.is_some()
+    }
+
+    fn on_sent(&mut self, message: &RaftMessage) {
+        let Content::Entries(entries) = message.content() else { return };
+        let sent = of_node(&mut self.sent, message.peer);
+        if entries.from < entries.end.min(sent.end) {
+            sent.repeated_end = sent.repeated_end.max(entries.end.min(sent.end));
+        }
+        sent.end = sent.end.max(entries.end);
     }
 
     /// Judges the steps of another core up to this one.
@@ -167,7 +196,7 @@ const SLACK_DIVISOR: u32 = 20;
 mod tests {
     use super::*;
     use crate::check::allowances::Allowance;
-    use crate::check::fixture::library::{accepts, library};
+    use crate::check::fixture::library::{accepts, appends, library};
     use crate::check::fixture::{Stage, fetch, mark};
 
     #[test]
@@ -220,6 +249,12 @@ mod tests {
         Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
             stage.gets(0, variant.pick(199, 200), accepts(1, 4))?;
             stage.runs_until(0, 300)
+        });
+        Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
+            stage.sends(0, appends(1, 2..variant.pick(4, 3)))?;
+            stage.sends(0, appends(1, 3..4))?;
+            stage.gets(0, 1000, accepts(1, 4))?;
+            stage.runs_until(0, 1100)
         });
     }
 }

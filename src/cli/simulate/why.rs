@@ -182,7 +182,7 @@ impl Answer<'_> {
         let (drawn, before) = (words::drawn(draw), words::chance(jump.before));
         let mut text =
             format!("event {} at {} raises the chance from {before} to {after}\n", draw.event, draw.at.rounded());
-        text = plain::folded(&format!("{text}it draws {}:\n", drawn.join("; ")));
+        text = plain::folded(&format!("{text}it draws {}\n", drawn.join("; ")));
         let own = trace.get(draw.trace_events[0] as usize..draw.trace_events[1] as usize).unwrap_or_default();
         text.extend(shown_events(own).map(|event| difference::row("", event)));
         let passing = jump.passing.filter(|_| limit != Some(Limit::Signal));

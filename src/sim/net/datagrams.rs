@@ -40,6 +40,9 @@ impl Network {
         let was_held = self.held.iter().position(|held| *held == slot).map(|place| self.held.swap_remove(place));
         let is_lost = self.is_cut(from, to) && was_held.is_none() || receiver != HostState::Up;
         let arrival = if is_lost { None } else { self.take(world, number, lane, parcel, receiver) };
+        if arrival.is_none() {
+            self.mark_unreliable((from, to), world.now);
+        }
         self.connections.served(number);
         arrival
     }

@@ -17,7 +17,6 @@ impl Network {
         let (from, to) = self.hosts_of(number, lane);
         let what = || Act::of(Deed::ConnectionReset { link: Some(acts::link((from, to), self.nodes)) });
         world.fault_counts.add_described(Fault::Reset, what);
-        self.mark_unreliable((from, to), world.now);
         self.reset(world, number);
     }
 

@@ -70,7 +70,7 @@ impl Request {
             }
             Self::ReadIndex => caller.reply(Label::other("read_index_response"), node.read_index().await),
             Self::Elect => {
-                caller.reply(Label::other("elect_response"), raft.trigger().elect(fastrand::bool()).await.ok()?)
+                caller.reply(Label::other("transfer_response"), raft.trigger().elect(fastrand::bool()).await.ok()?)
             }
         }
         Some(())
@@ -91,9 +91,8 @@ impl Request {
             Self::Vote(request) => Label::vote_request(epoch(request.vote.leader_id), log(request)),
             Self::PreVote(request) => Label::pre_vote_request(epoch(request.vote.leader_id), log(request)),
             Self::Snapshot(vote, snapshot) => Label::snapshot_request(epoch(vote.leader_id), snapshot.state),
-            Self::Transfer(_) => Label::other("transfer_request"),
+            Self::Transfer(_) | Self::Elect => Label::other("transfer_request"),
             Self::ReadIndex => Label::other("read_index_request"),
-            Self::Elect => Label::other("elect_request"),
         }
     }
 }
