@@ -21,6 +21,7 @@ use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::report::appearance::{self, Subkind};
 use crate::report::availability::measured::Measured;
+use crate::report::chances::Chances;
 use crate::report::content::KeyMarks;
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
@@ -115,6 +116,8 @@ struct PageData<'a> {
     measured: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     plots: Option<&'a Plots>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    chances: Option<&'a Chances<'a>>,
 }
 
 type LogData<'a> = (usize, Exact, usize, &'a str, bool, usize);
@@ -408,6 +411,7 @@ impl Table {
             availability: report.availability.as_ref(),
             measured: report.availability.as_ref().map(|measured| measured.lines().join("; ")),
             plots: report.plots.as_ref(),
+            chances: report.chances.as_ref(),
         })
     }
 

@@ -9,6 +9,7 @@ use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::ids::Offset;
 use crate::report::availability::measured::Measured;
+use crate::report::chances::Chances;
 use crate::report::listing::Keys;
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
@@ -62,6 +63,7 @@ pub struct Report<'a> {
     /// `None` for an older result, and for a history without times.
     pub(crate) availability: Option<Measured>,
     pub(crate) plots: Option<Plots>,
+    pub(crate) chances: Option<Chances<'a>>,
 }
 
 /// The keys of a history. The numbers are those of the page's operations.
@@ -103,6 +105,7 @@ impl Default for Report<'_> {
             is_about_conflict: false,
             availability: None,
             plots: None,
+            chances: None,
         }
     }
 }

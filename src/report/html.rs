@@ -90,7 +90,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 23] = [
+const SCRIPTS: [&str; 24] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/stretch.js"),
@@ -113,6 +113,7 @@ const SCRIPTS: [&str; 23] = [
     include_str!("page/logs.js"),
     include_str!("page/list.js"),
     include_str!("page/plots.js"),
+    include_str!("page/chances.js"),
     include_str!("page/main.js"),
 ];
 

@@ -12,6 +12,7 @@ use crate::history::explain::steps::Steps;
 use crate::history::operation::{Invocation, Operation};
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::availability::measured::MeasuredKey;
+use crate::report::chances::Chances;
 use crate::report::content::KeyMarks;
 use crate::report::plots::Plots;
 use crate::report::schema::disks::Disks;
@@ -20,6 +21,7 @@ use crate::report::schema::read::Misfit;
 use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
+use crate::report::schema::why::WhyFile;
 use crate::report::story::brokers::Focus;
 use crate::report::story::causes::{self, DefectLookup};
 use crate::report::story::mentions::Mentions;
@@ -158,10 +160,10 @@ impl Core {
 /// The page of a run, from its `verdict.json`, the core in its `linearizability.json`, and its trace. `replay` is the
 /// command that repeats the run, for a verdict without one.
 pub fn page_of(verdict: &str, core: Option<&Core>, events: &[Event], replay: &str) -> Result<String, ReadError> {
-    page_of_run(verdict, core, (events, NodeStates::NONE), &[], replay, &|_| None)
+    page_of_run(verdict, core, (events, NodeStates::NONE), &[], replay, &|_| None, None)
 }
 
-/// The same, with the states of the nodes and the log lines of the run's cores.
+/// The same, with the states of the nodes, the log lines of the run's cores, and the result of `why`.
 pub(crate) fn page_of_run(
     verdict: &str,
     core: Option<&Core>,
@@ -169,6 +171,7 @@ pub(crate) fn page_of_run(
     log: &[LogLine],
     replay: &str,
     about: DefectLookup<'_>,
+    why: Option<&WhyFile>,
 ) -> Result<String, ReadError> {
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
@@ -213,6 +216,7 @@ pub(crate) fn page_of_run(
         is_about_conflict,
         availability,
         plots,
+        chances: why.map(|why| Chances::of(why, events)),
         ..of_history
     }))
 }

@@ -7,6 +7,7 @@ use std::process::Command;
 use kraftbed::internal::report::{Ending, Finding, Operation, Prefix, Report, page};
 use kraftbed::time::Instant;
 use libtest_mimic::Failed;
+use serde_json::{Value, json};
 
 use crate::folder;
 use crate::tools::Tool;
@@ -28,6 +29,7 @@ pub fn tests() -> Vec<Test> {
         ("timeline_of_a_run_on_the_log_leads_to_the_wrong_answer", timeline_of_log),
         ("plots_of_a_run_lead_to_its_outage", plots_of_run),
         ("plots_of_a_history_lead_to_its_outage", plots_of_history),
+        ("plot_of_chances_leads_to_the_decisive_event", plot_of_chances),
         ("page_of_kafka_has_its_cause_first_and_is_readable_in_any_window", shows_a_cause),
         ("page_of_kafka_shows_a_partition_at_the_chosen_step", shows_a_partition),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
@@ -195,6 +197,35 @@ fn plots_of_history() -> Result<(), Failed> {
     history += &event("0", "invoke", "read", "nil", 10_000);
     history += &event("0", "ok", "read", "1", 10_005);
     open_history("plots.js", "history-with-outage", &history)
+}
+
+/// The run fails after a minute. Its `why.json` has a decisive event in the first seconds.
+fn plot_of_chances() -> Result<(), Failed> {
+    let desk = desk("browser-chances")?;
+    let call = |words: &[&str]| Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(words).current_dir(&desk).output();
+    call(&["run", concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/planted/pre_vote_required.json")])?;
+    let folder = desk.join("sim-results/pre_vote_required/1");
+    let verdict: Value = serde_json::from_slice(&fs::read(folder.join("verdict.json"))?)?;
+    let events = fs::read_to_string(folder.join("events.jsonl"))?;
+    let event: Value = serde_json::from_str(events.lines().nth(40).ok_or("too few events")?)?;
+    let at = event["at_ns"].as_u64().ok_or("no time")?;
+    let chance =
+        |event, at, failed, runs| json!({ "at_nanoseconds": at, "event": event, "failed": failed, "runs": runs });
+    let (before, after) = (chance(20, at, 2, 16), chance(21, at + 1000, 16, 16));
+    let passing =
+        json!({ "diff": "kraftbed diff failed passed", "folder": "passed", "replay": "kraftbed run the branch" });
+    let why = json!({
+        "chances": [chance(0, 0, 1, 8), chance(10, at / 2, 0, 8), before, after, chance(40, at * 2, 8, 8), chance(90, at * 9, 8, 8)],
+        "conclusion": "one <b>event</b> decides.",
+        "decisive": [{
+            "after": after, "before": before, "drawn": ["the delay of a message", "a timeout"], "passing": passing,
+            "trace_events": [40, 42],
+        }],
+        "digest": verdict["digest"], "limit": "time", "property": verdict["property"], "runs": 96, "version": 1,
+    });
+    fs::write(folder.join("why.json"), why.to_string())?;
+    call(&["report", "sim-results/pre_vote_required/1"])?;
+    run_driver("chances.js", "run", &folder.join("report.html"), &desk)
 }
 
 /// A stored result of whole Kafka, whose broker has 14 steps of the story.

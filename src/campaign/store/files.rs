@@ -164,6 +164,9 @@ pub const SCENARIO: &str = "scenario.json";
 /// The scenario that `shrink` made of a result's run, in its folder.
 pub const SMALLER: &str = "smaller.json";
 
+/// The result of `why` for a run, in its folder.
+pub(crate) const WHY: &str = "why.json";
+
 /// The page of a result, in its folder.
 pub const PAGE: &str = "report.html";
 /// What `why` found.

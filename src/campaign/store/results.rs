@@ -8,6 +8,7 @@
 //! linearizability.json  the verdict on that alone, and the operations that conflict
 //! scenario.json    the resolved scenario: every draw explicit; it is itself a scenario
 //! smaller.json     the smallest scenario that fails in the same way, if `shrink` made one
+//! why.json         the chance of the failure along the run, if `why` has measured it
 //! summary.txt      the drawn parameters and the verdict, for people
 //! core.log         the log lines of another core, and its standard error
 //! threads.txt      of a hang or an overrun: the threads of a core, and what each waits for
@@ -24,8 +25,8 @@ use crate::adapters::builds;
 use crate::adapters::runner;
 use crate::campaign::Named;
 use crate::campaign::store::files::{
-    CORE_LOG, EVENTS, HISTORY, LINEARIZABILITY, NODES, PAGE, SCENARIO, SMALLER, SUMMARY, TRACE, VERDICT, WriteError,
-    keys_in, put, put_at_once, put_in_parts, put_sparse,
+    CORE_LOG, EVENTS, HISTORY, LINEARIZABILITY, NODES, PAGE, SCENARIO, SMALLER, SUMMARY, TRACE, VERDICT, WHY,
+    WriteError, keys_in, put, put_at_once, put_in_parts, put_sparse,
 };
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, RunIdentity};
@@ -40,6 +41,7 @@ use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::{FlagsOfRun, RunFlags};
 use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunVerdict, VerdictFile};
+use crate::report::schema::why::WhyFile;
 use crate::report::schema::{self, Hexadecimal};
 use crate::report::story::threads;
 use crate::scenario::core_settings::{CoreSetting, settings_of};
@@ -150,8 +152,10 @@ pub(crate) fn fill(
         let core = Core::parse(&linearizability);
         let log = core_log::parse(&finished.core_log);
         let about = |name: &str| evidence::about_defect(plan.all_cores(), name);
-        let page =
-            report::result::page_of_run(&verdict, core.as_ref(), (&outcome.trace, states), &log, &replay, &about);
+        // A damaged file must not cost the result of the run. `report` names the damage.
+        let why = why_of(&folder).ok().flatten();
+        let trace = (&outcome.trace[..], states);
+        let page = report::result::page_of_run(&verdict, core.as_ref(), trace, &log, &replay, &about, why.as_ref());
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)
@@ -213,6 +217,19 @@ pub(crate) fn original_name(named: &Named) -> Option<String> {
 #[expect(clippy::disallowed_methods, reason = "results are files")]
 pub(crate) fn log_of(folder: &Path) -> Vec<LogLine> {
     core_log::parse(&String::from_utf8_lossy(&std::fs::read(folder.join(CORE_LOG)).unwrap_or_default()))
+}
+
+/// The result of `why` in the folder of a run; `None` if there is none, or if it is that of another run.
+#[expect(clippy::disallowed_methods, reason = "results are files")]
+pub(crate) fn why_of(folder: &Path) -> Result<Option<WhyFile>, String> {
+    let file = folder.join(WHY);
+    let why = match std::fs::read(&file) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
+        read => read.map_err(|error| error.to_string()).and_then(|bytes| report::chances::parse(&bytes)),
+    };
+    let why = why.map_err(|error| format!("{}: {error}; run `why` again, or remove the file", file.display()))?;
+    let digest = verdict_beside(&folder.join(SCENARIO)).and_then(|verdict| verdict.digest);
+    Ok(Some(why).filter(|why| Some(why.digest) == digest))
 }
 
 /// The line that runs what is in a result's folder.

@@ -79,9 +79,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
 
-/// Writes the page of a run again.
-pub(super) fn write_page(folder: &Path) -> Result<(), String> {
-    files::put_at_once(&folder.join(files::PAGE), of_run(folder)?.as_bytes()).map_err(|error| error.to_string())
+/// Writes the page in the folder of a run anew, and returns its path.
+pub(super) fn rewrite_page(folder: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    let page = folder.join(files::PAGE);
+    outputs::write(&page, Purpose::RunPage, of_run(folder)?.as_bytes())?;
+    Ok(page)
 }
 
 fn of_run(folder: &Path) -> Result<String, String> {
@@ -98,7 +100,8 @@ fn of_run(folder: &Path) -> Result<String, String> {
     let (log, replay) = (results::log_of(folder), results::replay_of(folder));
     let builds = files::builds_in(&verdict_file);
     let about = |name: &str| evidence::about_defect(builds.iter().map(|build| build.core.as_str()), name);
-    result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay, &about)
+    let why = results::why_of(folder)?;
+    result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay, &about, why.as_ref())
         .map_err(|error| wrong(&verdict_file, error))
 }
 

@@ -17,14 +17,15 @@ const Finding = (() => {
   }
 
   // A button with number, place, words and time of a step of the story, which selects its event.
-  function step({ number, row, place, words, isViolation }) {
-    const button = element('button', `step${isViolation ? ' bad' : ''}`)
+  function step({ number, row, place, words, isViolation, decisive }) {
+    const button = element('button', `step${isViolation ? ' bad' : ''}${decisive.length > 0 ? ' decisive' : ''}`)
     button.type = 'button'
     button.dataset.row = row
     const when = element('span', 'when', Story.time(row))
     when.title = Run.timeOf(row)
     const what = element('span', 'what')
     what.append(element('b', '', Run.places[place] === 'world' ? '' : `${Run.places[place]} `), words)
+    what.append(...decisive.map(Chances.draws))
     button.append(element('span', 'number', number), what, when)
     button.addEventListener('click', () => View.select(row))
     return button
@@ -83,11 +84,11 @@ const Finding = (() => {
     }
     // A conflict of answers is found when the run ends. The events are then those during the operations, without the
     // violation.
-    if (finding.words.length === 0 && finding.causes.every(row => Run.kind[row] !== Run.K.violated)) byId('led').textContent = 'Events during these operations'
+    if (Story.decisive.length === 0 && finding.words.length === 0 && finding.causes.every(row => Run.kind[row] !== Run.K.violated)) byId('led').textContent = 'Events during these operations'
     byId('names').textContent = Run.names
     byId('names').hidden = Run.names === null
-    byId('chain').hidden = finding.causes.length === 0
-    if (finding.causes.length === 0) return
+    byId('chain').hidden = Story.steps.length === 0
+    if (Story.steps.length === 0) return
     document.querySelector('main').classList.add('told')
     byId('chain').append(byId('besides'))
   }

@@ -29,7 +29,7 @@ const Plots = (() => {
   const REACH = 5 // so many pixels beside a mark still count as the mark
   const ROUNDING = 256 // the nanoseconds that a number loses of a wall clock's time
   const FONT = Labels.font(11)
-  if (data === undefined) return { build() {}, draw() {} }
+  if (data === undefined) return { build() {}, draw() {}, roundedUp, stroke }
 
   const start = Number(BigInt(data.from) - Run.origin)
   /** @type {[number, number, number][]} The time of the call, the latency or -1, and the ending. */
@@ -308,5 +308,5 @@ const Plots = (() => {
     canvas.addEventListener('pointerleave', () => { byId('tip').hidden = true })
   }
 
-  return { build, draw, toX, outages, faults, leaders }
+  return { build, draw, roundedUp, stroke, toX, outages, faults, leaders }
 })()

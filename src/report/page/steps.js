@@ -11,7 +11,7 @@ const Steps = (() => {
   function draw(c) {
     for (const step of inView().reverse()) {
       const [x, y] = [px(step.row), Lanes.of[step.place].middle]
-      const disc = step.isViolation ? colours.bad : colours.text
+      const disc = step.isViolation ? colours.bad : step.decisive.length > 0 ? colours.accent : colours.text
       const spots = [0, -21, 21].map(offset => ({ x, y: y + offset, side: 0.5, slides: true }))
       Labels.add({ rank: RANK.number, text: String(step.number), weight: 700, size: 12, colour: colours.ground, disc, spots })
     }

@@ -9,13 +9,22 @@ const Story = (() => {
   const ROWS_OUTSIDE = 24
   const STEP_PIXELS = 21
 
-  const steps = finding.causes.map((row, index) => {
+  const told = finding.causes.map((row, index) => {
     const times = finding.times[index] > 1 ? `, ${finding.times[index]} times in a row` : ''
     // A fault that hits one node stands in the lane of this node.
     const hit = finding.hits[index]
     const [place, words] = Nodes.of.has(hit?.[0]) ? hit : [Run.place[row], finding.words[index] || Run.label(row)]
-    return { number: index + 1, row, place, words: words + times, isViolation: Run.kind[row] === K.violated }
+    return { row, place, words: words + times }
   })
+  // The decisive events that `why` has found are steps, too.
+  const decisive = (Run.chances?.why.decisive ?? []).map((event, index) => ({ ...event, row: Run.chances.rows[index] })).sort((a, b) => a.row - b.row)
+  for (const { row } of decisive) {
+    if (told.some(step => step.row === row)) continue
+    const later = told.findIndex(step => step.row > row)
+    told.splice(later < 0 ? told.length : later, 0, { row, place: Run.place[row], words: Run.label(row) })
+  }
+  const steps = told.map((step, index) =>
+    ({ ...step, number: index + 1, isViolation: Run.kind[step.row] === K.violated, decisive: decisive.filter(({ row }) => row === step.row) }))
   const stepAt = new Map(steps.map(step => [step.row, step]))
   const operations = finding.conflict.slice(-12).map(([index]) => Run.operations[index])
 
@@ -103,5 +112,5 @@ const Story = (() => {
   const digits = lasts === 0 || lasts > 5e6 ? 3 : 6
   const time = row => `${(Number(Run.exact[row]) / 1e9).toFixed(digits)} s`
 
-  return { steps, stepAt, operations, messages, leadsTo, places, has, isLong, x, rowAt, frame, last, time }
+  return { steps, stepAt, decisive, operations, messages, leadsTo, places, has, isLong, x, rowAt, frame, last, time }
 })()
