@@ -376,17 +376,19 @@ impl Examiner {
 
     fn judge(&mut self, task: &Task, response: &Response) -> Result<(), String> {
         let found = || format!("the answer is {response:?}");
+        let (expect, end, leader) = (&task.expect, self.end, (self.truth.leader, self.truth.epoch));
+        let wrong = || format!("{}, expected {}", found(), expect.words(leader, end));
         match (&task.expect, response) {
             (Expect::Leader, Response::Metadata { error: 0, brokers, leader, epoch }) => {
                 let is_true = (*leader, *epoch) == (self.truth.leader as i32, self.truth.epoch);
                 let is_named = |id: i32| brokers.contains(&(id, self.truth.nodes[id as usize].clone()));
                 let knows_all = self.truth.voter_ids().all(is_named);
-                (is_true && knows_all).then_some(()).ok_or_else(found)
+                (is_true && knows_all).then_some(()).ok_or_else(wrong)
             }
             (Expect::NewIdentity, &Response::InitProducerId { error: 0, id, epoch }) => {
                 let is_new = id >= 0 && epoch >= 0 && !self.producers.contains(&id);
                 self.producers.push(id);
-                is_new.then_some(()).ok_or_else(found)
+                is_new.then_some(()).ok_or_else(wrong)
             }
             (Expect::Appended, &Response::Produce { error: 0, base, .. }) => {
                 let (producer, sequence, count) = match task.ask {
@@ -403,20 +405,22 @@ impl Examiner {
                 (base == due).then_some(()).ok_or_else(|| format!("{}, expected offset {due}", found()))
             }
             (Expect::Again, &Response::Produce { error: 0, base, .. }) => {
-                let ClientRequest::Produce { sequence, .. } = task.ask else { return Err(found()) };
+                let ClientRequest::Produce { sequence, .. } = task.ask else { return Err(wrong()) };
                 let is_same = self.bases.contains(&(sequence, base));
                 is_same.then_some(()).ok_or_else(|| format!("{}, expected one of {:?}", found(), self.bases))
             }
-            (&Expect::Error(expected), response) => self
-                .is_refusal(response, expected)
-                .then_some(())
-                .ok_or_else(|| format!("{}, expected error {expected}", found())),
+            (&Expect::Error(expected), response) => self.is_refusal(response, expected).then_some(()).ok_or_else(wrong),
             (Expect::Records, Response::Fetch { error: 0, high_watermark, records, .. }) => {
-                let &ClientRequest::Fetch { from, bytes_max, .. } = &task.ask else { return Err(found()) };
+                let &ClientRequest::Fetch { from, bytes_max, .. } = &task.ask else { return Err(wrong()) };
                 consume::check(from, records, *high_watermark, bytes_max)?;
                 let floor = self.truth.end.as_i64();
                 let is_all = !records.is_empty() && *high_watermark >= floor;
-                is_all.then_some(()).ok_or_else(|| format!("{} bytes, high watermark {high_watermark}", records.len()))
+                is_all.then_some(()).ok_or_else(|| {
+                    format!(
+                        "{} bytes, high watermark {high_watermark}, expected records, and at least {floor}",
+                        records.len()
+                    )
+                })
             }
             // The leader has cleaned these records while the request was under way.
             (Expect::Records, Response::Fetch { error: OFFSET_OUT_OF_RANGE, .. }) if matches!(task.ask, ClientRequest::Fetch { from, .. } if from < self.truth.cleaning.start) => {
@@ -424,13 +428,11 @@ impl Examiner {
             }
             (Expect::Nothing | Expect::Turns, Response::Fetch { error: 0, high_watermark, records, .. }) => {
                 let is_right = records.is_empty() && *high_watermark == self.end;
-                is_right.then_some(()).ok_or_else(|| format!("{}, expected offset {}", found(), self.end))?;
+                is_right.then_some(()).ok_or_else(wrong)?;
                 if matches!(task.expect, Expect::Turns) { self.flood.judge(self.truth.connections_max) } else { Ok(()) }
             }
-            (Expect::End, &Response::Tail { error: 0, end }) => {
-                (end == self.end).then_some(()).ok_or_else(|| format!("{}, expected offset {}", found(), self.end))
-            }
-            _ => Err(found()),
+            (Expect::End, &Response::Tail { error: 0, end }) => (end == self.end).then_some(()).ok_or_else(wrong),
+            _ => Err(wrong()),
         }
     }
 

@@ -101,6 +101,21 @@ pub(super) enum Expect {
     End,
 }
 
+impl Expect {
+    /// The right answer, if this node leads this epoch and the log ends at `end`.
+    pub fn words(&self, (leader, epoch): (usize, i32), end: i64) -> String {
+        match self {
+            Expect::Leader => format!("leader {leader} of epoch {epoch}, and every voter with its endpoint"),
+            Expect::NewIdentity => "a producer id that was not given out before".to_owned(),
+            Expect::Appended | Expect::End => format!("no error, and offset {end}"),
+            Expect::Again => "no error, and the offset at which the batch was appended before".to_owned(),
+            Expect::Error(error) => format!("error {error}, and no other leader than {leader} of epoch {epoch}"),
+            Expect::Records => "no error, and at least one batch".to_owned(),
+            Expect::Nothing | Expect::Turns => format!("no error, no records, and high watermark {end}"),
+        }
+    }
+}
+
 /// All probes of a quiet cluster.
 pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     let mut tasks = tasks_of_nodes(truth);

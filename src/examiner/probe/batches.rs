@@ -11,7 +11,7 @@ use crate::examiner::probe::partitions::{PRODUCE, explains, refuses, written};
 use crate::examiner::probe::samples::{
     ATTRIBUTES, COUNT, DELTA_OF_SECOND, LAST_DELTA, altered, bomb, plain, stamped, two_empty, with_body,
 };
-use crate::examiner::probe::table::Table;
+use crate::examiner::probe::table::{Table, expected};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::errors::*;
 use crate::record::{BatchBuilder, Compression, ControlRecord};
@@ -46,7 +46,8 @@ fn unfit_writes(table: &mut Table<'_>, node: usize) {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         partitions.map(|at| at.error_code).eq([INVALID_RECORD, UNKNOWN_TOPIC_OR_PARTITION])
     };
-    table.ask((node, "Produce of nothing, and of a record to another partition"), PRODUCE, &both, refuses_both);
+    let check = expected!(refuses_both, "the errors {INVALID_RECORD} and {UNKNOWN_TOPIC_OR_PARTITION}");
+    table.ask((node, "Produce of nothing, and of a record to another partition"), PRODUCE, &both, check);
     let late = written(&truth, plain()).with_timeout_ms(0);
     table.ask((node, "Produce with a timeout of 0"), PRODUCE, &late, refuses(REQUEST_TIMED_OUT));
 }
@@ -96,10 +97,11 @@ fn late_records(table: &mut Table<'_>, node: usize) {
     let is_refused = explains(INVALID_TIMESTAMP);
     let names_second = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
-        is_refused(answer) && partitions.flat_map(|at| &at.record_errors).map(|error| error.batch_index).eq([1])
+        is_refused(answer).is_ok() && partitions.flat_map(|at| &at.record_errors).map(|error| error.batch_index).eq([1])
     };
+    let check = expected!(names_second, "error {INVALID_TIMESTAMP} with a reason, and a record error for index 1");
     let asked = written(&truth, batch_bytes(&builder.build()));
-    table.ask((node, "Produce of a record that is a year ahead"), PRODUCE, &asked, names_second);
+    table.ask((node, "Produce of a record that is a year ahead"), PRODUCE, &asked, check);
 }
 
 /// Both sides of the limit on a batch, and small batches that inflate beyond theirs.

@@ -15,7 +15,7 @@ use crate::protocol::Frame;
 pub fn closing(truth: &Truth, node: usize) -> Option<Probe> {
     let damaged = |question, damage: fn(&mut BytesMut)| {
         let body = written(truth, plain());
-        let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, |_: &ProduceResponse| false))?;
+        let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, no_answer))?;
         let mut bytes = BytesMut::from(&probe.frame.parts.concat()[..]);
         damage(&mut bytes);
         Some(Probe { frame: Frame::of(bytes.freeze()), ends: Ending::Connection, ..probe })
@@ -33,6 +33,10 @@ pub fn closing(truth: &Truth, node: usize) -> Option<Probe> {
     }
 }
 
+fn no_answer(_: &ProduceResponse) -> Result<(), String> {
+    Err("no answer, and a closed connection".to_owned())
+}
+
 /// A Produce that the node must refuse, although its client wants no answer: the node closes the connection. Otherwise the client
 /// would go on and lose its records without a sign.
 fn silent(truth: &Truth, node: usize) -> Option<Probe> {
@@ -41,6 +45,6 @@ fn silent(truth: &Truth, node: usize) -> Option<Probe> {
         false => ("Produce to a follower with acks=0", plain()),
     };
     let body = written(truth, records).with_acks(0);
-    let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, |_: &ProduceResponse| false));
+    let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, no_answer));
     probe.map(|probe| Probe { ends: Ending::Connection, ..probe })
 }

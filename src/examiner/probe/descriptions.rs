@@ -17,7 +17,7 @@ use uuid::Uuid;
 use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::{self, topic};
 use crate::examiner::probe::fetches::OBSERVER;
-use crate::examiner::probe::table::{Table, UNKNOWN_VERSION, one, one_is, stranger};
+use crate::examiner::probe::table::{Table, UNKNOWN_VERSION, expected, one, one_is, stranger};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -51,6 +51,7 @@ fn metadata(table: &mut Table<'_>, node: usize) {
     let voters: Vec<BrokerId> = truth.voter_ids().map(BrokerId).collect();
     // Newer clients fetch by this id.
     let identity = (Some(topic(&truth)), Uuid::from_bytes(truth.topic_id));
+    let (leader, epoch) = (truth.leader, truth.epoch);
     let is_right = move |answer: &MetadataResponse| {
         let brokers = answer.brokers.iter().map(|at| (at.node_id.0, at.host.to_string(), at.port));
         let errors: Vec<i16> = answer.topics.iter().map(|topic| topic.error_code).collect();
@@ -70,7 +71,12 @@ fn metadata(table: &mut Table<'_>, node: usize) {
             && errors == [0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID]
             && are_voters(&truth, brokers)
     };
-    table.ask((node, "Metadata of known and unknown topics"), (Api::Metadata, 12), &body, is_right);
+    let check = expected!(
+        is_right,
+        "leader {leader} of epoch {epoch}, all voters in sync and with their endpoints, and the errors \
+         {UNKNOWN_TOPIC_OR_PARTITION} and {UNKNOWN_TOPIC_ID} for the other topics"
+    );
+    table.ask((node, "Metadata of known and unknown topics"), (Api::Metadata, 12), &body, check);
 }
 
 fn cluster(table: &mut Table<'_>, node: usize) {
@@ -84,10 +90,13 @@ fn cluster(table: &mut Table<'_>, node: usize) {
     };
     let ask = |kind: i8| DescribeClusterRequest::default().with_endpoint_type(kind);
     let api = (Api::DescribeCluster, table.truth.version_of(Api::DescribeCluster));
-    table.ask((node, "DescribeCluster"), api, &ask(1), is_right);
+    let check =
+        expected!(is_right, "the id of the cluster, controller {}, and the voters with their endpoints", leader.0);
+    table.ask((node, "DescribeCluster"), api, &ask(1), check);
     let is_refused = |answer: &DescribeClusterResponse| answer.error_code == UNSUPPORTED_ENDPOINT_TYPE;
     let question = (node, "DescribeCluster of an unknown endpoint type");
-    table.ask(question, (Api::DescribeCluster, 1), &ask(3), is_refused);
+    let check = expected!(is_refused, "error {UNSUPPORTED_ENDPOINT_TYPE}");
+    table.ask(question, (Api::DescribeCluster, 1), &ask(3), check);
 }
 
 /// Only the leader knows the positions of the replicas. In a quiet cluster they are all at the end of the log.
@@ -101,7 +110,7 @@ fn quorum(table: &mut Table<'_>, node: usize) {
     let body = DescribeQuorumRequest::default().with_topics(vec![asked(topic(&truth), 0), unknown]);
     // Times come with version 1, and the voters' listeners with 2.
     let version = truth.version_of(Api::DescribeQuorum);
-    let (leader, end) = (truth.leader, truth.end.as_i64());
+    let (leader, epoch, end) = (truth.leader, truth.epoch, truth.end.as_i64());
     let ids = move |rows: &[ReplicaState]| -> Vec<i32> { rows.iter().map(|row| row.replica_id.0).collect() };
     let is_right = move |answer: &DescribeQuorumResponse| {
         let found: Vec<_> = answer.topics.iter().flat_map(|topic| &topic.partitions).collect();
@@ -133,7 +142,15 @@ fn quorum(table: &mut Table<'_>, node: usize) {
             && observing.iter().all(has_all)
             && observers.eq(observing)
     };
-    table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, version), &body, is_right);
+    let check = expected!(
+        is_right,
+        "leader {leader} of epoch {epoch}, {}, and error {UNKNOWN_TOPIC_OR_PARTITION} for the other partition",
+        match node == leader {
+            true => format!("high watermark {end}, each voter and observer once and at that offset"),
+            false => format!("error {NOT_LEADER_OR_FOLLOWER} without voters"),
+        }
+    );
+    table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, version), &body, check);
 }
 
 /// Whether these are the voters, each with the listener that its peers use.
@@ -183,48 +200,56 @@ fn listeners(table: &mut Table<'_>, node: usize) {
     let is_refused = move |answer: &UpdateRaftVoterResponse| {
         (answer.error_code, answer.current_leader.leader_id.0, answer.current_leader.leader_epoch) == named
     };
-    table.ask((node, question), (Api::UpdateRaftVoter, 0), &body, is_refused);
+    let check = expected!(is_refused, "error {error}, and leader {} of epoch {}", named.1, named.2);
+    table.ask((node, question), (Api::UpdateRaftVoter, 0), &body, check);
 }
 
 /// There are no consumer groups, no transactions, and only the versions that ApiVersions lists.
 fn absent(table: &mut Table<'_>, node: usize) {
     let key = StrBytes::from_static_str("key");
     let (leader, at) = (table.truth.leader as i32, table.truth.nodes[table.truth.leader].clone());
+    let address = at.clone();
     let is_found = move |answer: &FindCoordinatorResponse| {
         let found = (answer.error_code, answer.node_id.0, &answer.host[..], answer.port);
         found == (0, leader, &*at.host, i32::from(at.port))
     };
     let group = FindCoordinatorRequest::default().with_key(key.clone());
     let (found_in, refused_in) = table.truth.choose(&[(2, 1), (3, 0)]);
-    table.ask((node, "FindCoordinator of a group"), (Api::FindCoordinator, found_in), &group, is_found);
+    let check = expected!(is_found, "node {leader} at {address}");
+    table.ask((node, "FindCoordinator of a group"), (Api::FindCoordinator, found_in), &group, check);
     let is_refused = |answer: &FindCoordinatorResponse| answer.error_code == GROUP_AUTHORIZATION_FAILED;
-    table.ask((node, "FindCoordinator before version 2"), (Api::FindCoordinator, refused_in), &group, is_refused);
+    let check = expected!(is_refused, "error {GROUP_AUTHORIZATION_FAILED}");
+    table.ask((node, "FindCoordinator before version 2"), (Api::FindCoordinator, refused_in), &group, check);
     let is_refused = |answer: &FindCoordinatorResponse| {
         let coordinators = answer.coordinators.iter().map(|coordinator| coordinator.error_code);
         coordinators.eq([CLUSTER_AUTHORIZATION_FAILED])
     };
     let transaction = FindCoordinatorRequest::default().with_key_type(1).with_coordinator_keys(vec![key]);
-    table.ask((node, "FindCoordinator of a transaction"), (Api::FindCoordinator, 4), &transaction, is_refused);
+    let check = expected!(is_refused, "error {CLUSTER_AUTHORIZATION_FAILED} for its key");
+    table.ask((node, "FindCoordinator of a transaction"), (Api::FindCoordinator, 4), &transaction, check);
     let transaction = TransactionalId(StrBytes::from_static_str("transaction"));
     let body = InitProducerIdRequest::default().with_transactional_id(Some(transaction));
     let is_refused = |answer: &InitProducerIdResponse| answer.error_code == INVALID_REQUEST;
     let api = (Api::InitProducerId, table.truth.version_of(Api::InitProducerId));
-    table.ask((node, "InitProducerId of a transaction"), api, &body, is_refused);
+    let check = expected!(is_refused, "error {INVALID_REQUEST}");
+    table.ask((node, "InitProducerId of a transaction"), api, &body, check);
     let ours = OffsetFetchRequestTopic::default().with_name(topic(table.truth)).with_partition_indexes(vec![0]);
     let has_none = |answer: &OffsetFetchResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
         answer.error_code == NONE && partitions.map(|at| (at.error_code, at.committed_offset)).eq([(NONE, -1)])
     };
     let api = (Api::OffsetFetch, table.truth.version_of(Api::OffsetFetch));
+    let check = expected!(has_none, "no error, and the committed offset -1");
     table.ask(
         (node, "OffsetFetch of a group"),
         api,
         &OffsetFetchRequest::default().with_topics(Some(vec![ours])),
-        has_none,
+        check,
     );
     let is_refused = |answer: &ApiVersionsResponse| answer.error_code == UNSUPPORTED_VERSION;
     let body = ApiVersionsRequest::default();
-    table.ask((node, "ApiVersions of a later version"), (Api::ApiVersions, UNKNOWN_VERSION), &body, is_refused);
+    let check = expected!(is_refused, "error {UNSUPPORTED_VERSION}");
+    table.ask((node, "ApiVersions of a later version"), (Api::ApiVersions, UNKNOWN_VERSION), &body, check);
 }
 
 /// DescribeQuorum at a leader that is cut off, and has appended records that it cannot commit. It may have stepped down already.
@@ -239,5 +264,6 @@ pub(super) fn uncommitted_end(truth: &Truth) -> Option<Probe> {
         })
     };
     let question = (truth.leader, "DescribeQuorum at a leader that is cut off");
-    one(truth, |table| table.ask(question, (Api::DescribeQuorum, 1), &body, is_right))
+    let check = expected!(is_right, "high watermark {end}, or error {NOT_LEADER_OR_FOLLOWER}");
+    one(truth, |table| table.ask(question, (Api::DescribeQuorum, 1), &body, check))
 }

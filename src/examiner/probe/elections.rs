@@ -8,7 +8,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 
-use crate::examiner::probe::table::{Table, stranger};
+use crate::examiner::probe::table::{Check, Table, expected, stranger};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -75,7 +75,8 @@ fn votes_of_nobody(table: &mut Table<'_>, node: usize) {
         _ => elsewhere.topics[0].partitions[0].partition_index = 1,
     }
     let is_refused = |answer: &VoteResponse| answer.error_code == INVALID_REQUEST;
-    table.ask((node, "a vote of another topic or partition"), VOTE, &elsewhere, is_refused);
+    let check = expected!(is_refused, "error {INVALID_REQUEST}");
+    table.ask((node, "a vote of another topic or partition"), VOTE, &elsewhere, check);
     let endless = Candidacy { end: -1, ..now };
     table.ask(
         (node, "a vote for a log with a negative end"),
@@ -89,7 +90,8 @@ fn votes_of_nobody(table: &mut Table<'_>, node: usize) {
     table.ask((node, "a vote for another voter"), VOTE, &misdirected, refuses(&truth, INVALID_VOTER_KEY));
     let foreign = vote(&truth, now, node).with_cluster_id(Some(StrBytes::from_static_str(FOREIGN)));
     let is_refused = |answer: &VoteResponse| answer.error_code == INCONSISTENT_CLUSTER_ID && answer.topics.is_empty();
-    table.ask((node, "a vote of another cluster"), VOTE, &foreign, is_refused);
+    let check = expected!(is_refused, "error {INCONSISTENT_CLUSTER_ID} without topics");
+    table.ask((node, "a vote of another cluster"), VOTE, &foreign, check);
 }
 
 fn vote(truth: &Truth, candidacy: Candidacy, node: usize) -> VoteRequest {
@@ -105,17 +107,18 @@ fn vote(truth: &Truth, candidacy: Candidacy, node: usize) -> VoteRequest {
 }
 
 /// A refusal with this error, which names the true leader.
-fn refuses(truth: &Truth, error: i16) -> impl Fn(&VoteResponse) -> bool + 'static {
+fn refuses(truth: &Truth, error: i16) -> impl Check<VoteResponse> {
     let (leader, epoch) = (BrokerId(truth.leader as i32), truth.epoch);
     let truth = truth.clone();
-    move |answer| {
+    let is_right = move |answer: &VoteResponse| {
         let [topic] = &answer.topics[..] else { return false };
         let [partition] = &topic.partitions[..] else { return false };
         let names_leader = (partition.leader_id, partition.leader_epoch) == (leader, epoch);
         let is_at = |at: &vote_response::NodeEndpoint| at.node_id == leader && truth.leads_at(&at.host, at.port.into());
         let is_refused = (answer.error_code, partition.error_code, partition.vote_granted) == (0, error, false);
         is_refused && names_leader && answer.node_endpoints.iter().any(is_at)
-    }
+    };
+    expected!(is_right, "no vote, error {error}, and leader {} of epoch {epoch} with its endpoint", leader.0)
 }
 
 fn heartbeats(table: &mut Table<'_>, node: usize) {
@@ -134,13 +137,14 @@ fn heartbeats(table: &mut Table<'_>, node: usize) {
     let (named, epoch) = ((truth.leader as i32, truth.epoch), truth.epoch);
     let told = |error: i16| {
         let truth = truth.clone();
-        move |answer: &BeginQuorumEpochResponse| {
+        let is_right = move |answer: &BeginQuorumEpochResponse| {
             let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
             let said: Vec<_> = partitions.map(|at| (at.error_code, at.leader_id.0, at.leader_epoch)).collect();
             let mut endpoints = answer.node_endpoints.iter();
             let says_where = endpoints.any(|at| at.node_id == named.0 && truth.leads_at(&at.host, at.port.into()));
             answer.error_code == 0 && said == [(error, named.0, named.1)] && says_where
-        }
+        };
+        expected!(is_right, "error {error}, and leader {} of epoch {} with its endpoint", named.0, named.1)
     };
     let me = node as i32;
     let question = (node, "BeginQuorumEpoch of an older epoch");
@@ -158,7 +162,8 @@ fn heartbeats(table: &mut Table<'_>, node: usize) {
     }
     let foreign = begin(named.0, epoch, me).with_cluster_id(Some(StrBytes::from_static_str(FOREIGN)));
     let is_refused = |answer: &BeginQuorumEpochResponse| answer.error_code == INCONSISTENT_CLUSTER_ID;
-    table.ask((node, "BeginQuorumEpoch of another cluster"), BEGIN, &foreign, is_refused);
+    let check = expected!(is_refused, "error {INCONSISTENT_CLUSTER_ID}");
+    table.ask((node, "BeginQuorumEpoch of another cluster"), BEGIN, &foreign, check);
 }
 
 fn farewells(table: &mut Table<'_>, node: usize) {
@@ -178,13 +183,14 @@ fn farewells(table: &mut Table<'_>, node: usize) {
     let named = (truth.leader as i32, truth.epoch);
     let told = |error: i16| {
         let truth = truth.clone();
-        move |answer: &EndQuorumEpochResponse| {
+        let is_right = move |answer: &EndQuorumEpochResponse| {
             let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
             let said: Vec<_> = partitions.map(|at| (at.error_code, at.leader_id.0, at.leader_epoch)).collect();
             let mut endpoints = answer.node_endpoints.iter();
             let says_where = endpoints.any(|at| at.node_id == named.0 && truth.leads_at(&at.host, at.port.into()));
             answer.error_code == 0 && said == [(error, named.0, named.1)] && says_where
-        }
+        };
+        expected!(is_right, "error {error}, and leader {} of epoch {} with its endpoint", named.0, named.1)
     };
     let question = (node, "EndQuorumEpoch of an older epoch");
     table.ask(question, END, &end(rival, truth.epoch - 1), told(FENCED_LEADER_EPOCH));
@@ -192,7 +198,8 @@ fn farewells(table: &mut Table<'_>, node: usize) {
     table.ask(question, END, &end(rival, truth.epoch), told(INVALID_REQUEST));
     let foreign = end(named.0, truth.epoch).with_cluster_id(Some(StrBytes::from_static_str(FOREIGN)));
     let is_refused = |answer: &EndQuorumEpochResponse| answer.error_code == INCONSISTENT_CLUSTER_ID;
-    table.ask((node, "EndQuorumEpoch of another cluster"), END, &foreign, is_refused);
+    let check = expected!(is_refused, "error {INCONSISTENT_CLUSTER_ID}");
+    table.ask((node, "EndQuorumEpoch of another cluster"), END, &foreign, check);
 }
 
 /// A voter other than this node. With a single voter, the id of no voter.

@@ -12,7 +12,7 @@ use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use crate::examiner::probe::elections::{FOREIGN, cluster};
-use crate::examiner::probe::table::Table;
+use crate::examiner::probe::table::{Check, Table, expected};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -101,7 +101,7 @@ fn malformed(table: &mut Table<'_>, node: usize) {
     let ahead = Position { last_epoch: end.epoch + 1, ..end }.request(&truth);
     let question = (node, "a replica's Fetch after a record of a later epoch");
     table.ask(question, FETCH, &ahead, refused(&truth, INVALID_REQUEST));
-    let is_refused = |error: i16| move |answer: &FetchResponse| answer.error_code == error;
+    let is_refused = |error: i16| expected!(move |answer: &FetchResponse| answer.error_code == error, "error {error}");
     let mut elsewhere = end.request(&truth);
     elsewhere.topics[0].topic_id = Uuid::from_bytes([7; 16]);
     let question = (node, "a replica's Fetch of another topic");
@@ -120,11 +120,17 @@ fn served(table: &mut Table<'_>, node: usize) {
     let end = Position::end(&truth);
     let (epoch, last) = (truth.epoch, truth.end.as_i64());
     let is_at = |diverging: (i32, i64)| {
-        move |at: &PartitionData| {
+        let is_right = move |at: &PartitionData| {
             (at.diverging_epoch.epoch, at.diverging_epoch.end_offset) == diverging
                 && brings(at) == Some(0)
                 && at.snapshot_id.end_offset == -1
-        }
+        };
+        expected!(
+            is_right,
+            "no records, no snapshot, and the diverging epoch {} with the end {}",
+            diverging.0,
+            diverging.1
+        )
     };
     let beyond = Position { offset: last + 3, ..end }.request(&truth);
     let question = (node, "a replica's Fetch beyond the end");
@@ -142,7 +148,8 @@ fn served(table: &mut Table<'_>, node: usize) {
         .request(&truth);
     let question = (node, "a replica's Fetch of one batch");
     if !truth.cleaning.has_lost_epoch_before {
-        table.ask(question, FETCH, &first, found(&truth, |at: &PartitionData| brings(at) == Some(1)));
+        let brings_one = expected!(|at: &PartitionData| brings(at) == Some(1), "one batch");
+        table.ask(question, FETCH, &first, found(&truth, brings_one));
     }
     // Before KIP-1166 the leader parked such a fetch, so the probe only requires the true high watermark.
     let unaware = Position { high_watermark: last - 1, ..end }.request(&truth);
@@ -172,27 +179,30 @@ fn offered(table: &mut Table<'_>, node: usize) {
             (node, question),
             FETCH,
             &Position { offset, last_epoch, ..end }.request(truth),
-            found(truth, is_offer),
+            found(truth, expected!(is_offer, "no records, and the id of one of its snapshots")),
         );
     }
 }
 
 /// This error, with the true leader, its epoch and its endpoint.
-fn refused(truth: &Truth, error: i16) -> impl Fn(&FetchResponse) -> bool + 'static {
+fn refused(truth: &Truth, error: i16) -> impl Check<FetchResponse> {
     let is_true = names_leader(truth);
-    move |answer| is_true(answer).is_some_and(|at| at.error_code == error && brings(at) == Some(0))
+    let (leader, epoch) = (truth.leader, truth.epoch);
+    let is_right =
+        move |answer: &FetchResponse| is_true(answer).is_some_and(|at| at.error_code == error && brings(at) == Some(0));
+    expected!(is_right, "error {error} without records, and leader {leader} of epoch {epoch} with its endpoint")
 }
 
-/// No error, the true high watermark, and a partition that passes `is_right`.
-fn found(
-    truth: &Truth,
-    is_right: impl Fn(&PartitionData) -> bool + 'static,
-) -> impl Fn(&FetchResponse) -> bool + 'static {
+/// No error, the true high watermark, and a partition that passes `check`.
+fn found(truth: &Truth, check: impl Check<PartitionData>) -> impl Check<FetchResponse> {
     let is_true = names_leader(truth);
     let (start, end) = (truth.start(), truth.end.as_i64());
-    move |answer| {
-        let said = |at: &PartitionData| (at.error_code, at.high_watermark, at.log_start_offset) == (0, end, start);
-        is_true(answer).is_some_and(|at| said(at) && is_right(at))
+    let (leader, epoch) = (truth.leader, truth.epoch);
+    move |answer: &FetchResponse| match is_true(answer) {
+        Some(at) if (at.error_code, at.high_watermark, at.log_start_offset) == (0, end, start) => check(at),
+        _ => Err(format!(
+            "no error, high watermark {end}, log start {start}, and leader {leader} of epoch {epoch} with its endpoint"
+        )),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::topic;
 use crate::examiner::probe::fetches::{MOMENT, brings};
 use crate::examiner::probe::samples::{plain, timed};
-use crate::examiner::probe::table::{Table, all, one_is, stranger};
+use crate::examiner::probe::table::{Check, Table, all, expected, one_is, stranger};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -39,7 +39,8 @@ fn reads(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let session = read(&truth, 0).with_session_id(5).with_session_epoch(1);
     let is_unknown = |answer: &FetchResponse| answer.error_code == FETCH_SESSION_ID_NOT_FOUND;
-    table.ask((node, "Fetch of a session"), FETCH, &session, is_unknown);
+    let check = expected!(is_unknown, "error {FETCH_SESSION_ID_NOT_FOUND}");
+    table.ask((node, "Fetch of a session"), FETCH, &session, check);
     let mut elsewhere = read(&truth, 0);
     elsewhere.topics[0].topic = stranger();
     elsewhere.topics[0].partitions.push(FetchPartition::default().with_partition(1));
@@ -47,21 +48,25 @@ fn reads(table: &mut Table<'_>, node: usize) {
         answer.responses.iter().flat_map(|topic| &topic.partitions).map(|at| at.error_code).collect()
     };
     let are_unknown = move |answer: &FetchResponse| errors(answer) == [UNKNOWN_TOPIC_OR_PARTITION; 2];
-    table.ask((node, "Fetch of another topic"), FETCH, &elsewhere, are_unknown);
+    let check = expected!(are_unknown, "error {UNKNOWN_TOPIC_OR_PARTITION} for both partitions");
+    table.ask((node, "Fetch of another topic"), FETCH, &elsewhere, check);
     let mut beside = read(&truth, 0);
     beside.topics[0].partitions[0].partition = 1;
     let is_unknown = move |answer: &FetchResponse| errors(answer) == [UNKNOWN_TOPIC_OR_PARTITION];
-    table.ask((node, "Fetch of another partition"), FETCH, &beside, is_unknown);
+    let check = expected!(is_unknown, "error {UNKNOWN_TOPIC_OR_PARTITION}");
+    table.ask((node, "Fetch of another partition"), FETCH, &beside, check);
     let mut twice = read(&truth, truth.end.as_i64());
     let again = twice.topics[0].partitions[0].clone();
     twice.topics[0].partitions.push(again);
     let first = if node == truth.leader { 0 } else { NOT_LEADER_OR_FOLLOWER };
     let is_repeated = move |answer: &FetchResponse| errors(answer) == [first, INVALID_REQUEST];
-    table.ask((node, "Fetch of a partition that is named twice"), FETCH, &twice, is_repeated);
+    let check = expected!(is_repeated, "the errors {first} and {INVALID_REQUEST}");
+    table.ask((node, "Fetch of a partition that is named twice"), FETCH, &twice, check);
     let mut below = read(&truth, -5);
     below.topics[0].partitions[0].current_leader_epoch = -1;
     let is_outside = move |answer: &FetchResponse| errors(answer) == [OFFSET_OUT_OF_RANGE];
-    table.ask((node, "Fetch from a negative offset"), FETCH, &below, is_outside);
+    let check = expected!(is_outside, "error {OFFSET_OUT_OF_RANGE}");
+    table.ask((node, "Fetch from a negative offset"), FETCH, &below, check);
     let mut old = read(&truth, 0);
     old.topics[0].partitions[0].current_leader_epoch -= 1;
     let (named, is_leader) = ((truth.leader as i32, truth.epoch), node == truth.leader);
@@ -74,7 +79,8 @@ fn reads(table: &mut Table<'_>, node: usize) {
         let is_right = |error: i16| said == [(error, named.0, named.1)];
         is_right(FENCED_LEADER_EPOCH) || (!is_leader && is_right(NOT_LEADER_OR_FOLLOWER))
     };
-    table.ask((node, "Fetch of an older epoch, hinted"), FETCH, &old, names_leader);
+    let check = expected!(names_leader, "error {FENCED_LEADER_EPOCH}, and leader {} of epoch {}", named.0, named.1);
+    table.ask((node, "Fetch of an older epoch, hinted"), FETCH, &old, check);
 }
 
 /// Fetches from the leader that test each byte limit, the log start offset and the last stable offset.
@@ -87,17 +93,21 @@ fn bounded_reads(table: &mut Table<'_>, node: usize) {
         let bounds = (at.error_code, at.log_start_offset, at.high_watermark, at.last_stable_offset);
         bounds == (0, start, end, end) && brings(at) == Some(1)
     };
+    let one_batch =
+        expected!(brings_one, "one batch, log start {start}, and {end} as high watermark and last stable offset");
     let mut small = read(&truth, truth.start());
     small.topics[0].partitions[0].partition_max_bytes = 1;
-    table.ask((node, "Fetch of one byte of a partition"), FETCH, &small, brings_one);
+    table.ask((node, "Fetch of one byte of a partition"), FETCH, &small, one_batch);
     let whole = read(&truth, truth.start()).with_max_bytes(1);
-    table.ask((node, "Fetch of one byte in total"), FETCH, &whole, brings_one);
+    table.ask((node, "Fetch of one byte in total"), FETCH, &whole, one_batch);
     let stable = read(&truth, truth.start()).with_max_bytes(1).with_isolation_level(1);
     let is_stable = move |answer: &FetchResponse| {
         let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         brings_one(answer) && partitions.all(|at| at.aborted_transactions.as_ref().is_some_and(Vec::is_empty))
     };
-    table.ask((node, "Fetch of committed transactions"), FETCH, &stable, is_stable);
+    let check =
+        expected!(is_stable, "one batch, the last stable offset {end}, and an empty list of aborted transactions");
+    table.ask((node, "Fetch of committed transactions"), FETCH, &stable, check);
     let brings_nothing = move |answer: &FetchResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         one_is(partitions, |at| (at.error_code, at.high_watermark) == (0, end) && brings(at) == Some(0))
@@ -106,7 +116,8 @@ fn bounded_reads(table: &mut Table<'_>, node: usize) {
     // One batch is returned whatever the limit, so a limit of 0 waits for it, too.
     patient.topics[0].partitions[0].partition_max_bytes = truth.choose(&[1 << 20, 0]);
     let question = (node, "Fetch at the end of the log", MOMENT);
-    table.ask_patiently(question, FETCH, &patient, brings_nothing);
+    let check = expected!(brings_nothing, "no error, no records, and high watermark {end}");
+    table.ask_patiently(question, FETCH, &patient, check);
 }
 
 /// Fetches that may wait for a long time, and must not.
@@ -120,7 +131,8 @@ fn impatient_reads(table: &mut Table<'_>, node: usize) {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         partitions.map(|at| at.error_code).eq([NONE, UNKNOWN_TOPIC_OR_PARTITION])
     };
-    table.ask((node, "Fetch at the end, and of another partition"), FETCH, &half, has_both);
+    let check = expected!(has_both, "the errors {NONE} and {UNKNOWN_TOPIC_OR_PARTITION}");
+    table.ask((node, "Fetch at the end, and of another partition"), FETCH, &half, check);
 }
 
 /// Fetches of the batch of [`timed`], which is the last one and begins at `base`. Its size decides whether a Fetch waits.
@@ -142,6 +154,7 @@ pub fn reads_of_least(truth: &Truth, base: i64) -> Vec<Probe> {
 pub fn racing(truth: &Truth, records: Bytes, end: i64) -> Vec<Probe> {
     // The leader may clean its log while the batch waits.
     let starts = truth.start()..=if truth.cleaning.may_move { end } else { truth.start() };
+    let first_start = truth.start();
     let is_appended = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         let is_right = one_is(partitions, |at| {
@@ -151,15 +164,17 @@ pub fn racing(truth: &Truth, records: Bytes, end: i64) -> Vec<Probe> {
         is_right && answer.node_endpoints.is_empty()
     };
     let question = (truth.leader, "a batch that is sent twice at once");
-    all(truth, |table| table.ask(question, (Api::Produce, 10), &written(truth, records), is_appended))
+    let check = expected!(is_appended, "no error, base offset {end}, log start {first_start}, and no endpoints");
+    all(truth, |table| table.ask(question, (Api::Produce, 10), &written(truth, records), check))
 }
 
 /// One partition without an error, and with so many batches.
-fn brings_batches(count: usize) -> impl Fn(&FetchResponse) -> bool + 'static {
-    move |answer| {
+fn brings_batches(count: usize) -> impl Check<FetchResponse> {
+    let is_right = move |answer: &FetchResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         one_is(partitions, |at| at.error_code == NONE && brings(at) == Some(count))
-    }
+    };
+    expected!(is_right, "no error, and {count} as the number of batches")
 }
 
 /// A Fetch at the end of the log, which the next record ends.
@@ -176,21 +191,23 @@ pub(super) fn written(truth: &Truth, records: Bytes) -> ProduceRequest {
 }
 
 /// Not appended, with this error.
-pub(super) fn refuses(error: i16) -> impl Fn(&ProduceResponse) -> bool + 'static {
-    move |answer| {
+pub(super) fn refuses(error: i16) -> impl Check<ProduceResponse> {
+    let is_right = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         let said: Vec<_> = partitions.map(|at| (at.error_code, at.base_offset)).collect();
         said == [(error, -1)]
-    }
+    };
+    expected!(is_right, "error {error}, and base offset -1")
 }
 
 /// Not appended, with this error, and a text for the producer's log that says why.
-pub(super) fn explains(error: i16) -> impl Fn(&ProduceResponse) -> bool + 'static {
+pub(super) fn explains(error: i16) -> impl Check<ProduceResponse> {
     let is_refused = refuses(error);
-    move |answer| {
+    let is_right = move |answer: &ProduceResponse| {
         let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
-        is_refused(answer) && partitions.all(|at| at.error_message.as_ref().is_some_and(|why| !why.is_empty()))
-    }
+        is_refused(answer).is_ok() && partitions.all(|at| at.error_message.as_ref().is_some_and(|why| !why.is_empty()))
+    };
+    expected!(is_right, "error {error} with a message, and base offset -1")
 }
 
 fn writes(table: &mut Table<'_>, node: usize) {

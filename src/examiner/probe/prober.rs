@@ -90,7 +90,7 @@ impl Prober {
         let judged = match (frame, probe.ends) {
             (Some(frame), _) => (probe.judge)(frame, took),
             (None, Ending::Connection) => Ok(()),
-            (None, Ending::Answer) => Err("the connection is closed".to_owned()),
+            (None, Ending::Answer) => Err("the connection is closed, expected an answer".to_owned()),
         };
         // The remaining probes would need another connection. They are dropped: one finding is enough.
         if !self.is_open {

@@ -10,7 +10,7 @@ use kafka_protocol::messages::{
 
 use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::topic;
-use crate::examiner::probe::table::{Table, all, one, one_is, stranger};
+use crate::examiner::probe::table::{Check, Table, all, expected, one, one_is, stranger};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -41,16 +41,21 @@ pub fn newest(truth: &Truth) -> Option<Probe> {
         one_is(partitions, |at| at.error_code == 0 && (start..end).contains(&at.offset))
     };
     let question = (truth.leader, "ListOffsets, the newest, after a batch with a false header");
-    one(truth, |table| table.ask(question, LIST, &listed(truth, NEWEST, truth.epoch), is_another))
+    let check = expected!(is_another, "no error, and an offset from {start} to {}", end - 1);
+    one(truth, |table| table.ask(question, LIST, &listed(truth, NEWEST, truth.epoch), check))
 }
 
 /// Searches that end inside the batch of [`timed`](crate::examiner::probe::samples::timed), which begins at `base`. Its second record is
 /// the newest of the log.
 pub fn inside_batch(truth: &Truth, base: i64) -> Vec<Probe> {
     let newest = truth.newest().0 + 3;
+    let (offset, epoch) = (base + 1, truth.epoch);
     let finds_second = || {
-        let is_second = lists(NONE, base + 1, truth.epoch);
-        move |answer: &ListOffsetsResponse| is_second(answer) && answer.topics[0].partitions[0].timestamp == newest
+        let is_second = lists(NONE, offset, epoch);
+        let is_right = move |answer: &ListOffsetsResponse| {
+            is_second(answer).is_ok() && answer.topics[0].partitions[0].timestamp == newest
+        };
+        expected!(is_right, "offset {offset} of epoch {epoch}, with timestamp {newest}")
     };
     let cases = [
         ("ListOffsets since a time inside a batch", newest - 1),
@@ -73,16 +78,18 @@ pub fn from_slow_disk(truth: &Truth) -> Vec<Probe> {
         one_is(partitions, |at| right.contains(&(at.error_code, at.offset)))
     };
     let question = (truth.leader, "ListOffsets since 1970, from a slow disk");
-    all(truth, |table| table.ask(question, LIST, &listed(truth, 0, truth.epoch), is_first_or_busy))
+    let check = expected!(is_first_or_busy, "offset {}, or error {OFFSET_NOT_AVAILABLE}", right[0].1);
+    all(truth, |table| table.ask(question, LIST, &listed(truth, 0, truth.epoch), check))
 }
 
 /// One partition with this error, offset and epoch.
-pub(super) fn lists(error: i16, offset: i64, epoch: i32) -> impl Fn(&ListOffsetsResponse) -> bool + 'static {
-    move |answer| {
+pub(super) fn lists(error: i16, offset: i64, epoch: i32) -> impl Check<ListOffsetsResponse> {
+    let is_right = move |answer: &ListOffsetsResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
         let said: Vec<_> = partitions.map(|at| (at.error_code, at.offset, at.leader_epoch)).collect();
         said == [(error, offset, epoch)]
-    }
+    };
+    expected!(is_right, "error {error}, offset {offset} and epoch {epoch}")
 }
 
 fn by_time(table: &mut Table<'_>, node: usize) {
@@ -92,7 +99,7 @@ fn by_time(table: &mut Table<'_>, node: usize) {
     // The batch with the first record of this time or a later one.
     let lists_since = |since: Timestamp| {
         let first = truth.kept().iter().find(|batch| batch.max_timestamp >= since).copied();
-        move |answer: &ListOffsetsResponse| {
+        let is_right = move |answer: &ListOffsetsResponse| {
             let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
             one_is(partitions, |at| match first.filter(|_| is_leader) {
                 Some(batch) => {
@@ -102,7 +109,18 @@ fn by_time(table: &mut Table<'_>, node: usize) {
                 }
                 None => (at.error_code, at.offset, at.leader_epoch) == (NOT_LEADER_OR_FOLLOWER, -1, -1),
             })
-        }
+        };
+        expected!(
+            is_right,
+            "{}",
+            match first.filter(|_| is_leader) {
+                Some(it) => format!(
+                    "an offset of the batch {}..{} of epoch {}, with a timestamp from {} on",
+                    it.base, it.end, it.epoch, since.0
+                ),
+                None => format!("error {NOT_LEADER_OR_FOLLOWER}"),
+            }
+        )
     };
     let earliest = match truth.kept().first().filter(|_| is_leader) {
         Some(first) => lists(NONE, truth.start(), first.epoch),
@@ -160,17 +178,18 @@ fn ends_of_epochs(table: &mut Table<'_>, node: usize) {
         (partition(first).with_current_leader_epoch(truth.epoch + 1), refused(UNKNOWN_LEADER_EPOCH)),
         (partition(first).with_partition(1), (UNKNOWN_TOPIC_OR_PARTITION, -1, -1)),
     ]);
-    let (partitions, mut expected): (Vec<_>, Vec<_>) = cases.into_iter().unzip();
+    let (partitions, mut right): (Vec<_>, Vec<_>) = cases.into_iter().unzip();
     let ours = OffsetForLeaderTopic::default().with_topic(topic(&truth)).with_partitions(partitions);
     let unknown = OffsetForLeaderTopic::default().with_topic(stranger()).with_partitions(vec![partition(first)]);
-    expected.push((UNKNOWN_TOPIC_OR_PARTITION, -1, -1));
-    let is_right = move |answer: &OffsetForLeaderEpochResponse| {
+    right.push((UNKNOWN_TOPIC_OR_PARTITION, -1, -1));
+    let check = move |answer: &OffsetForLeaderEpochResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
-        partitions.map(|at| (at.error_code, at.leader_epoch, at.end_offset)).eq(expected.iter().copied())
+        let is_right = partitions.map(|at| (at.error_code, at.leader_epoch, at.end_offset)).eq(right.iter().copied());
+        if is_right { Ok(()) } else { Err(format!("the errors, epochs and end offsets {right:?}")) }
     };
     let asked = OffsetForLeaderEpochRequest::default().with_topics(vec![ours, unknown]);
     let api = (Api::OffsetForLeaderEpoch, truth.version_of(Api::OffsetForLeaderEpoch));
-    table.ask((node, "OffsetForLeaderEpoch"), api, &asked, is_right);
+    table.ask((node, "OffsetForLeaderEpoch"), api, &asked, check);
 }
 
 pub(super) const LIST: (Api, i16) = (Api::ListOffsets, 7);

@@ -8,7 +8,7 @@ use kafka_protocol::protocol::StrBytes;
 
 use crate::examiner::probe::elections::{FOREIGN, cluster, topic};
 use crate::examiner::probe::fetches::{OBSERVER, brings};
-use crate::examiner::probe::table::{Table, one_is, stranger};
+use crate::examiner::probe::table::{Check, Table, expected, one_is, stranger};
 use crate::examiner::probe::versions;
 use crate::examiner::truth::{StoredSnapshot, Truth};
 use crate::protocol::Api;
@@ -72,10 +72,12 @@ fn refusals(table: &mut Table<'_>, node: usize) {
             (NONE, &[UNKNOWN_TOPIC_OR_PARTITION]),
         ),
     ]);
-    send(table, (node, question), &asked, move |answer| {
+    let is_right = move |answer: &FetchSnapshotResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
         answer.error_code == errors.0 && partitions.map(|at| at.error_code).eq(errors.1.iter().copied())
-    });
+    };
+    let check = expected!(is_right, "error {}, and the errors {:?} for its partitions", errors.0, errors.1);
+    send(table, (node, question), &asked, check);
 }
 
 /// Fetches a file in chunks: one byte, half of the rest, and then as much as the leader gives.
@@ -94,15 +96,21 @@ fn whole_file(table: &mut Table<'_>, node: usize, snapshot: &StoredSnapshot) {
         let bytes = snapshot.file.slice(position..size.min(position + bytes_max.min(chunk_bytes)));
         let replica = if number % 2 == 0 { OBSERVER } else { BrokerId(-1) };
         let asked = chunk(truth, id, position as i64).with_max_bytes(bytes_max as i32).with_replica_id(replica);
-        let expected = (NONE, id, size as i64, position as i64);
+        let (right, length) = ((NONE, id, size as i64, position as i64), bytes.len());
         position += bytes.len();
         let is_true = names_leader(truth);
-        send(table, (node, "FetchSnapshot of a chunk"), &asked, move |answer| {
+        let is_right = move |answer: &FetchSnapshotResponse| {
             is_true(answer).is_some_and(|at| {
                 let id = (at.snapshot_id.end_offset, at.snapshot_id.epoch);
-                (at.error_code, id, at.size, at.position) == expected && at.unaligned_records == bytes
+                (at.error_code, id, at.size, at.position) == right && at.unaligned_records == bytes
             })
-        });
+        };
+        let check = expected!(
+            is_right,
+            "the {length} bytes from position {} of snapshot {id:?}, whose size is {size}",
+            right.3
+        );
+        send(table, (node, "FetchSnapshot of a chunk"), &asked, check);
     }
 }
 
@@ -111,17 +119,17 @@ fn below_start(table: &mut Table<'_>, node: usize) {
     let truth = table.truth;
     for (version, from) in [(truth.version_of(Api::Fetch), truth.start() - 1), (12, 0)] {
         let start = if version >= 5 { truth.start() } else { -1 };
-        let expected =
-            (OFFSET_OUT_OF_RANGE, start, truth.newest_snapshot().filter(|_| version >= 12).unwrap_or((-1, -1)));
+        let right = (OFFSET_OUT_OF_RANGE, start, truth.newest_snapshot().filter(|_| version >= 12).unwrap_or((-1, -1)));
         let is_right = move |answer: &FetchResponse| {
             one_is(answer.responses.iter().flat_map(|topic| &topic.partitions), |at| {
                 let id = (at.snapshot_id.end_offset, at.snapshot_id.epoch);
-                (at.error_code, at.log_start_offset, id) == expected && brings(at) == Some(0)
+                (at.error_code, at.log_start_offset, id) == right && brings(at) == Some(0)
             })
         };
         // The leader does not wait for records that it has removed.
         let asked = versions::read(truth, version, from).with_min_bytes(1).with_max_wait_ms(30_000);
-        table.ask((node, "Fetch below the start of the log"), (Api::Fetch, version), &asked, is_right);
+        let check = expected!(is_right, "error {OFFSET_OUT_OF_RANGE}, log start {start}, and snapshot {:?}", right.2);
+        table.ask((node, "Fetch below the start of the log"), (Api::Fetch, version), &asked, check);
     }
 }
 
@@ -140,9 +148,9 @@ fn send(
     table: &mut Table<'_>,
     question: (usize, &'static str),
     asked: &FetchSnapshotRequest,
-    is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
+    check: impl Check<FetchSnapshotResponse>,
 ) {
-    table.ask_for_snapshot(question, version(table.truth), asked, is_right);
+    table.ask_for_snapshot(question, version(table.truth), asked, check);
 }
 
 /// The version of FetchSnapshot. It changes more slowly than the variant's other choices, so that each meets both versions.
@@ -151,9 +159,13 @@ fn version(truth: &Truth) -> i16 {
 }
 
 /// This error without bytes, and the true leader.
-fn refused(truth: &Truth, error: i16) -> impl Fn(&FetchSnapshotResponse) -> bool + 'static {
+fn refused(truth: &Truth, error: i16) -> impl Check<FetchSnapshotResponse> {
     let is_true = names_leader(truth);
-    move |answer| is_true(answer).is_some_and(|at| at.error_code == error && at.unaligned_records.is_empty())
+    let (leader, epoch) = (truth.leader, truth.epoch);
+    let is_right = move |answer: &FetchSnapshotResponse| {
+        is_true(answer).is_some_and(|at| at.error_code == error && at.unaligned_records.is_empty())
+    };
+    expected!(is_right, "error {error} without bytes, and leader {leader} of epoch {epoch}")
 }
 
 /// The only partition, if it names the true leader. The leader's endpoint comes with version 1.

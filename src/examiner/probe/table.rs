@@ -13,6 +13,21 @@ use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
 use crate::protocol::{Api, Frame, codec};
 
+/// Checks a response. An error has the right response in words.
+pub(super) trait Check<A>: Fn(&A) -> Result<(), String> + 'static {}
+
+impl<A, F: Fn(&A) -> Result<(), String> + 'static> Check<A> for F {}
+
+/// A [`Check`] from a predicate and the words for the right response, which are formatted only for a wrong one.
+macro_rules! expected {
+    ($is_right:expr, $($words:tt)+) => {{
+        let is_right = $is_right;
+        move |answer: &_| if is_right(answer) { Ok(()) } else { Err(format!($($words)+)) }
+    }};
+}
+
+pub(super) use expected;
+
 /// Collects the probes.
 pub(super) struct Table<'a> {
     /// The true state of the cluster.
@@ -22,15 +37,15 @@ pub(super) struct Table<'a> {
 }
 
 impl Table<'_> {
-    /// Adds a probe; `is_right` checks the answer.
+    /// Adds a probe.
     pub fn ask<Q: Encodable, A: Decodable + HeaderVersion + Debug>(
         &mut self,
         (node, question): (usize, &'static str),
         (api, version): (Api, i16),
         body: &Q,
-        is_right: impl Fn(&A) -> bool + 'static,
+        check: impl Check<A>,
     ) {
-        self.ask_patiently((node, question, Duration::ZERO), (api, version), body, is_right);
+        self.ask_patiently((node, question, Duration::ZERO), (api, version), body, check);
     }
 
     /// Adds a probe that asks the node to wait for `wait`. An answer that comes much earlier is wrong.
@@ -39,9 +54,9 @@ impl Table<'_> {
         (node, question, wait): (usize, &'static str, Duration),
         (api, version): (Api, i16),
         body: &Q,
-        is_right: impl Fn(&A) -> bool + 'static,
+        check: impl Check<A>,
     ) {
-        self.add((node, question, wait), encoded(api, version, self.correlation, body), version, is_right);
+        self.add((node, question, wait), encoded(api, version, self.correlation, body), version, check);
     }
 
     /// Adds a FetchSnapshot.
@@ -50,10 +65,10 @@ impl Table<'_> {
         (node, question): (usize, &'static str),
         version: i16,
         body: &FetchSnapshotRequest,
-        is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
+        check: impl Check<FetchSnapshotResponse>,
     ) {
         let frame = codec::encode_request(Api::FetchSnapshot, version, self.correlation, &"prober".into(), body);
-        self.add((node, question, Duration::ZERO), frame, version, is_right);
+        self.add((node, question, Duration::ZERO), frame, version, check);
     }
 
     /// Adds a change of voters that must end with this error.
@@ -77,32 +92,30 @@ impl Table<'_> {
         (node, question, wait): (usize, &'static str, Duration),
         frame: Frame,
         version: i16,
-        is_right: impl Fn(&A) -> bool + 'static,
+        check: impl Check<A>,
     ) {
         let correlation = self.correlation;
         self.correlation += 1;
-        let judge = move |frame, took| judge_answer(frame, took, version, correlation, wait, &is_right);
+        let judge = move |frame, took| judge_answer(frame, took, version, correlation, wait, &check);
         self.probes.push_back(Probe { question, node, wait, frame, judge: Box::new(judge), ends: Ending::Answer });
     }
 }
 
-/// `is_right` is a trait object, so that this is compiled once for each type of response and not for each probe.
+/// `check` is a trait object, so that this is compiled once for each type of response and not for each probe.
 fn judge_answer<A: Decodable + HeaderVersion + Debug>(
     frame: Bytes,
     took: Duration,
     version: i16,
     correlation: i32,
     wait: Duration,
-    is_right: &dyn Fn(&A) -> bool,
+    check: &dyn Check<A>,
 ) -> Result<(), String> {
     let answer: A = read(frame, version, correlation)?;
-    if !is_right(&answer) {
-        return Err(format!("the answer is {answer:?}"));
-    }
+    check(&answer).map_err(|expected| format!("the answer is {answer:?}, expected {expected}"))?;
     // Clocks drift, so the answer may come a little early.
     match took >= wait * 4 / 5 {
         true => Ok(()),
-        false => Err(format!("it asked to wait for {wait:?}, and was answered after {took:?}")),
+        false => Err(format!("it was answered after {took:?}, expected the wait of {wait:?} that it asked for")),
     }
 }
 

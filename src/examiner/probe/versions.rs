@@ -20,7 +20,7 @@ use crate::examiner::probe::elections::topic;
 use crate::examiner::probe::fetches::brings;
 use crate::examiner::probe::samples::{self, altered, plain};
 use crate::examiner::probe::searches::{listed, lists};
-use crate::examiner::probe::table::{Table, all, one_is};
+use crate::examiner::probe::table::{Check, Table, all, expected, one_is};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -47,7 +47,9 @@ fn topics(table: &mut Table<'_>, node: usize) {
         let is_served = fetched(served, usize::from(node == truth.leader));
         // Clients skip a topic that they did not ask for.
         let is_right = move |answer: &FetchResponse| {
-            is_served(answer) && answer.responses.iter().all(|at| at.topic == name && at.topic_id == id)
+            is_served(answer)?;
+            let is_named = answer.responses.iter().all(|at| at.topic == name && at.topic_id == id);
+            if is_named { Ok(()) } else { Err("the name or the id of the topic, as in the request".to_owned()) }
         };
         table.ask((node, question), (Api::Fetch, version), &asked, is_right);
     }
@@ -77,23 +79,31 @@ fn produce(table: &mut Table<'_>, node: usize) {
         one_is(partitions, |at| at.error_code == error && at.error_message.is_some() == (version >= 8))
     };
     let unfit = write(&truth, version, altered(&samples::zstd(), 0, &7u64.to_be_bytes()));
+    let check = expected!(is_refused, "error {error}, with a message from version 8 on");
     table.ask(
         (node, "Produce of zstd with a base offset, in the seed's version"),
         (Api::Produce, version),
         &unfit,
-        is_refused,
+        check,
     );
     if node == truth.leader {
         return;
     }
-    let asked = write(&truth, version, plain());
+    let (asked, right) = (write(&truth, version, plain()), redirection(&truth, version, 10..));
     let names_leader = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         let named = partitions.map(|at| (at.error_code, at.current_leader.leader_id.0, at.current_leader.leader_epoch));
         let endpoints = answer.node_endpoints.iter().map(|node| (node.node_id.0, &node.host[..], node.port));
-        named.eq([redirection(&truth, version, 10..)]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 10))
+        named.eq([right]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 10))
     };
-    table.ask((node, "Produce to a follower, in the seed's version"), (Api::Produce, version), &asked, names_leader);
+    let check = expected!(
+        names_leader,
+        "error {}, leader {} of epoch {}, and its endpoint from version 10 on",
+        right.0,
+        right.1,
+        right.2
+    );
+    table.ask((node, "Produce to a follower, in the seed's version"), (Api::Produce, version), &asked, check);
 }
 
 /// The start of the log comes with version 5, the name of the leader with 12, and its endpoint with 16 (KIP-951).
@@ -107,7 +117,9 @@ fn fetch(table: &mut Table<'_>, node: usize) {
         let (brings_one, start) = (fetched(error, batches), if version >= 5 { truth.start() } else { -1 });
         let is_right = move |answer: &FetchResponse| {
             let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
-            brings_one(answer) && partitions.all(|at| (at.log_start_offset, at.high_watermark) == (start, end))
+            brings_one(answer)?;
+            let has_bounds = partitions.all(|at| (at.log_start_offset, at.high_watermark) == (start, end));
+            if has_bounds { Ok(()) } else { Err(format!("log start {start}, and high watermark {end}")) }
         };
         table.ask((node, "Fetch in the seed's version"), (Api::Fetch, version), &first, is_right);
         return table.ask(
@@ -117,13 +129,21 @@ fn fetch(table: &mut Table<'_>, node: usize) {
             fetched(NONE, 0),
         );
     }
+    let right = redirection(&truth, version, 12..);
     let names_leader = move |answer: &FetchResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         let named = partitions.map(|at| (at.error_code, at.current_leader.leader_id.0, at.current_leader.leader_epoch));
         let endpoints = answer.node_endpoints.iter().map(|node| (node.node_id.0, &node.host[..], node.port));
-        named.eq([redirection(&truth, version, 12..)]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 16))
+        named.eq([right]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 16))
     };
-    table.ask((node, "Fetch from a follower, in the seed's version"), (Api::Fetch, version), &first, names_leader);
+    let check = expected!(
+        names_leader,
+        "error {}, leader {} of epoch {}, and its endpoint from version 16 on",
+        right.0,
+        right.1,
+        right.2
+    );
+    table.ask((node, "Fetch from a follower, in the seed's version"), (Api::Fetch, version), &first, check);
 }
 
 /// Epochs come with version 4, and each of the versions 7 to 9 adds a special timestamp.
@@ -158,10 +178,11 @@ fn metadata(table: &mut Table<'_>, node: usize) {
     let version = truth.version_of(Api::Metadata);
     let led = (truth.leader as i32, if version >= 7 { truth.epoch } else { -1 });
     let describes = |count: usize| {
-        move |answer: &MetadataResponse| {
+        let is_right = move |answer: &MetadataResponse| {
             let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
             answer.topics.len() == count && partitions.map(|at| (at.leader_id.0, at.leader_epoch)).eq(vec![led; count])
-        }
+        };
+        expected!(is_right, "{count} as the number of topics, each with leader {} of epoch {}", led.0, led.1)
     };
     let (api, empty) = ((Api::Metadata, version), MetadataRequest::default().with_topics(Some(Vec::new())));
     table.ask(
@@ -183,7 +204,8 @@ fn offers(table: &mut Table<'_>, node: usize) {
     };
     if node == table.truth.leader {
         let api = (Api::ApiVersions, table.truth.version_of(Api::ApiVersions));
-        table.ask((node, "ApiVersions in the seed's version"), api, &ApiVersionsRequest::default(), is_right);
+        let check = expected!(is_right, "no error, and the keys and versions {:?}", all_offers());
+        table.ask((node, "ApiVersions in the seed's version"), api, &ApiVersionsRequest::default(), check);
     }
 }
 
@@ -230,12 +252,13 @@ pub(super) fn read(truth: &Truth, version: i16, from: i64) -> FetchRequest {
 }
 
 /// One partition with this error and this number of batches.
-fn fetched(error: i16, batches: usize) -> impl Fn(&FetchResponse) -> bool + 'static {
-    move |answer| {
+fn fetched(error: i16, batches: usize) -> impl Check<FetchResponse> {
+    let is_right = move |answer: &FetchResponse| {
         let partitions: Vec<_> = answer.responses.iter().flat_map(|topic| &topic.partitions).collect();
         let [at] = partitions[..] else { return false };
         at.error_code == error && brings(at) == Some(batches)
-    }
+    };
+    expected!(is_right, "error {error}, and {batches} as the number of batches")
 }
 
 fn write(truth: &Truth, version: i16, records: Bytes) -> ProduceRequest {
@@ -249,9 +272,10 @@ fn write(truth: &Truth, version: i16, records: Bytes) -> ProduceRequest {
 }
 
 /// One partition with this error.
-fn produced(error: i16) -> impl Fn(&ProduceResponse) -> bool + 'static {
-    move |answer| {
+fn produced(error: i16) -> impl Check<ProduceResponse> {
+    let is_right = move |answer: &ProduceResponse| {
         let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         partitions.next().is_some_and(|at| at.error_code == error) && partitions.next().is_none()
-    }
+    };
+    expected!(is_right, "error {error}")
 }

@@ -8,7 +8,7 @@ use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use crate::client::voter_changes::ChangeRequest;
 use crate::examiner::probe::elections::FOREIGN;
 use crate::examiner::probe::fetches::OBSERVER;
-use crate::examiner::probe::table::Table;
+use crate::examiner::probe::table::{Table, expected};
 use crate::examiner::truth::Truth;
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::protocol::Api;
@@ -83,5 +83,10 @@ fn features(table: &mut Table<'_>, node: usize) {
             && (answer.finalized_features_epoch >= 0) == finalized.is_some()
     };
     let question = (node, "ApiVersions with the features");
-    table.ask(question, (Api::ApiVersions, version), &ApiVersionsRequest::default(), is_right);
+    let check = expected!(
+        is_right,
+        "the supported range {:?} and the finalized level {finalized:?}",
+        (version >= 4).then_some((KRAFT_VERSION, 0, 1))
+    );
+    table.ask(question, (Api::ApiVersions, version), &ApiVersionsRequest::default(), check);
 }

@@ -10,7 +10,7 @@ use crate::examiner::probe::descriptions::uncommitted_end;
 use crate::examiner::probe::partitions::{FETCH, PRODUCE, read, refuses, written};
 use crate::examiner::probe::samples::{plain, stamped};
 use crate::examiner::probe::searches::{LIST, listed};
-use crate::examiner::probe::table::{one, one_is};
+use crate::examiner::probe::table::{expected, one, one_is};
 use crate::examiner::probe::{Probe, elections, fetches};
 use crate::examiner::truth::Truth;
 use crate::protocol::errors::{NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT};
@@ -23,7 +23,8 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
         let denies = |answer: &ListOffsetsResponse| {
             one_is(answer.topics.iter().flat_map(|topic| &topic.partitions), |at| at.error_code != 0)
         };
-        one(truth, |table| table.ask((node, question), LIST, &listed(truth, timestamp, -1), denies))
+        let check = expected!(denies, "an error");
+        one(truth, |table| table.ask((node, question), LIST, &listed(truth, timestamp, -1), check))
     };
     let append = one(truth, |table| {
         let denies = |answer: &ProduceResponse| {
@@ -32,14 +33,20 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
             partitions.map(|at| at.error_code).eq([REQUEST_TIMED_OUT])
         };
         let question = (node, "a batch that waits at a leader that is cut off");
-        table.ask(question, PRODUCE, &written(truth, plain()), denies);
+        let check = expected!(denies, "error {REQUEST_TIMED_OUT}");
+        table.ask(question, PRODUCE, &written(truth, plain()), check);
     });
     let denies = |answer: &FetchResponse| {
         one_is(answer.responses.iter().flat_map(|topic| &topic.partitions), |at| at.error_code != 0)
     };
     let consume = one(truth, |table| {
         let patient = read(truth, truth.end.as_i64()).with_min_bytes(1).with_max_wait_ms(PATIENCE.as_millis() as i32);
-        table.ask((node, "a Fetch that waits at a leader that is cut off"), FETCH, &patient, denies);
+        table.ask(
+            (node, "a Fetch that waits at a leader that is cut off"),
+            FETCH,
+            &patient,
+            expected!(denies, "an error"),
+        );
     });
     // The leader appends the batch above, with which it answers the first of these.
     let replicate = [end, end + 1].map(|from| {
@@ -50,7 +57,8 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
         };
         let question = (node, "a replica's Fetch that waits at a leader that is cut off");
         let asked = fetches::patient(truth, from, PATIENCE);
-        one(truth, |table| table.ask(question, fetches::FETCH, &asked, denies))
+        let check = expected!(denies, "an error{}", if from == end { ", or one batch" } else { "" });
+        one(truth, |table| table.ask(question, fetches::FETCH, &asked, check))
     });
     let tails = [
         tail("ListOffsets at a leader that is cut off", if truth.variant % 4 == 3 { 0 } else { LATEST }),
@@ -73,7 +81,8 @@ fn final_error(truth: &Truth, end: i64) -> Option<Probe> {
     one(truth, |table| match truth.variant % 4 {
         0 => {
             let beyond = read(truth, end + 1000).with_max_wait_ms(PATIENCE.as_millis() as i32);
-            table.ask((node, "Fetch beyond the end of a leader that is cut off"), FETCH, &beyond, redirects);
+            let check = expected!(redirects, "error {NOT_LEADER_OR_FOLLOWER}");
+            table.ask((node, "Fetch beyond the end of a leader that is cut off"), FETCH, &beyond, check);
         }
         2 if truth.knows_all_producers() => {
             let question = (node, "a batch after a gap, for a leader that is cut off");
