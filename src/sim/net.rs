@@ -256,6 +256,11 @@ impl Network {
         Some(self.connections[number].ends[1 - side].host)
     }
 
+    /// The number of a connection, which is the same at both its ends.
+    pub(crate) fn number(&self, host: HostId, id: ConnectionId) -> Option<u32> {
+        self.tables[host.index()].get(&id).map(|&(number, _)| number)
+    }
+
     /// Stops or resumes the deliveries to this side.
     pub fn hold(&mut self, world: &mut Context<'_>, host: HostId, id: ConnectionId, hold: FlowControl) {
         let Some(&(number, side)) = self.tables[host.index()].get(&id) else { return };

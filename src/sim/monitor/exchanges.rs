@@ -11,6 +11,7 @@ use bytes::Bytes;
 use crate::check::Evidence;
 use crate::check::step::{ClientRequest, ResponseFrame};
 use crate::history::availability::parts::RefusalReason;
+use crate::protocol::ConnectionId;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::{Api, errors};
 use crate::raft::message::{ErrorCode, ResponseBody};
@@ -56,6 +57,8 @@ struct Sent {
     /// `None` unless the request is one of Kafka's protocol.
     start: Option<RequestStart>,
     of_client: Option<ClientRequest>,
+    /// The network's number. The examiner uses one correlation id on several connections at once.
+    connection: Option<u32>,
 }
 
 #[derive(Debug)]
@@ -69,7 +72,7 @@ pub(crate) enum Answer {
 impl Exchanges {
     /// A request leaves.
     pub fn on_request(&mut self, route: Route, now: Instant, text: &str, ballot: Option<Ballot>) {
-        self.enter(route, Sent { at: now, start: None, of_client: None }, text, ballot);
+        self.enter(route, Sent { at: now, start: None, of_client: None, connection: None }, text, ballot);
     }
 
     /// The receiver answers a request.
@@ -97,13 +100,13 @@ impl Exchanges {
         exchange.ballot = ballot;
     }
 
-    /// The newest request between these hosts that has this correlation id.
-    fn find(&self, from: HostId, to: HostId, correlation: i32) -> Option<(Route, Sent)> {
+    /// The newest request between these hosts that has this correlation id; if possible, one of this connection.
+    fn find(&self, from: HostId, to: HostId, connection: Option<u32>, correlation: i32) -> Option<(Route, Sent)> {
         let between = self.0.iter().filter(|(route, _)| (route.from, route.to) == (from, Some(to)));
         let all = between.flat_map(|(route, exchange)| exchange.sent.iter().map(move |sent| (route, *sent)));
         let found = all
             .filter(|(_, sent)| sent.start.is_some_and(|start| start.correlation == correlation))
-            .max_by_key(|(_, sent)| sent.at);
+            .max_by_key(|(_, sent)| (sent.connection == connection, sent.at));
         found.map(|(route, sent)| (route.clone(), sent))
     }
 
@@ -111,11 +114,12 @@ impl Exchanges {
     pub(super) fn follow_request(
         &mut self,
         cluster: &ClusterView<'_>,
-        (from, to): (HostId, Option<HostId>),
+        (from, connection): (HostId, ConnectionId),
         frame: &Bytes,
         heard: &PeerMessage,
         message: Message,
     ) -> Message {
+        let to = cluster.network.peer(from, connection);
         let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return message };
         let name = request_name(cluster, start.key);
         let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
@@ -129,7 +133,12 @@ impl Exchanges {
             || Message::Request { name: name.to_owned(), version: None, correlation: start.correlation, content: None };
         let message = if speaks_kafka(cluster) { message } else { unnamed() };
         let of_client = (from.index() >= cluster.hosts.len()).then(|| client_frames::request(frame)).flatten();
-        let sent = Sent { at: cluster.now, start: Some(start), of_client };
+        let sent = Sent {
+            at: cluster.now,
+            start: Some(start),
+            of_client,
+            connection: cluster.network.number(from, connection),
+        };
         let shown = if message.correlation().is_some() { name.to_owned() } else { message.to_string() };
         self.enter(Route { from, to, purpose, name: name.to_owned() }, sent, &shown, ballot);
         message
@@ -139,13 +148,14 @@ impl Exchanges {
     pub(super) fn follow_response(
         &mut self,
         cluster: &ClusterView<'_>,
-        (from, to): (HostId, Option<HostId>),
+        (from, connection): (HostId, ConnectionId),
         frame: &Bytes,
         heard: &PeerMessage,
         message: Option<Message>,
     ) -> Message {
         let correlation = frame.first_chunk().map(|number| i32::from_be_bytes(*number));
-        let asked = to.zip(correlation).and_then(|(to, number)| self.find(to, from, number));
+        let (to, connection) = (cluster.network.peer(from, connection), cluster.network.number(from, connection));
+        let asked = to.zip(correlation).and_then(|(to, number)| self.find(to, from, connection, number));
         let (Some((route, sent)), Some(correlation)) = (asked, correlation) else {
             return message.unwrap_or_else(|| describe_answer(frame));
         };

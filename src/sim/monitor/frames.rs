@@ -198,11 +198,15 @@ impl Monitor {
         connection: ConnectionId,
         bytes: Bytes,
     ) -> Packet {
-        let sent = match self.recorder.is_on() {
-            true => self.record_frame(cluster, host, connection, &bytes, &PeerMessage::Nothing, None),
-            false => None,
-        };
-        Packet::Frame { bytes, sent, decoded: None }
+        // A client sends only requests, also on the connection of a spot check, whose number is not that of an outbound one.
+        let sent = self.recorder.is_on().then(|| {
+            let (peer, request) = (cluster.network.peer(host, connection), self.peer_requests.describe_request(&bytes));
+            let message =
+                self.exchanges.follow_request(cluster, (host, connection), &bytes, &PeerMessage::Nothing, request);
+            let to = peer.map_or(Place::World, |peer| cluster.hosts.place(peer));
+            self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, message })
+        });
+        Packet::Frame { bytes, sent: sent.flatten(), decoded: None }
     }
 
     /// The same for a node of another quorum. Its responses are decoded, because the judge follows them at their receivers.
@@ -244,7 +248,7 @@ impl Monitor {
         }
     }
 
-    /// Records a frame of Kafka's protocol that leaves a node or a client. `message` is set if it was decoded already.
+    /// Records a frame of Kafka's protocol that leaves a node. `message` is set if it was decoded already.
     #[cold]
     fn record_frame(
         &mut self,
@@ -258,9 +262,9 @@ impl Monitor {
         let peer = cluster.network.peer(host, connection);
         let message = if connection.is_outbound() {
             let message = message.unwrap_or_else(|| self.peer_requests.describe_request(frame));
-            self.exchanges.follow_request(cluster, (host, peer), frame, heard, message)
+            self.exchanges.follow_request(cluster, (host, connection), frame, heard, message)
         } else {
-            self.exchanges.follow_response(cluster, (host, peer), frame, heard, message)
+            self.exchanges.follow_response(cluster, (host, connection), frame, heard, message)
         };
         let to = peer.map_or(Place::World, |peer| cluster.hosts.place(peer));
         self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, message })
