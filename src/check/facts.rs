@@ -145,6 +145,15 @@ impl Facts {
         numbers
     }
 
+    /// The fact of this name, if it is a duration.
+    pub(crate) fn duration(&self, name: &str) -> Option<Duration> {
+        let text = self.get(name)?.text()?;
+        let (number, unit) = text.split_at(text.find(char::is_alphabetic)?);
+        let digits = 3 * ["ns", "µs", "ms", "s"].iter().position(|known| *known == unit)?;
+        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+        format!("{whole}{fraction:0<digits$.digits$}").parse().ok().map(Duration::from_nanos)
+    }
+
     /// The texts that are called by a noun.
     pub fn texts(&self, noun: &str) -> Vec<&str> {
         self.called(noun).into_iter().filter_map(Fact::text).collect()

@@ -72,7 +72,9 @@ impl BuiltIn for AnswersAreRight {
                 self.answers += 1;
                 let &Examined { question, node: asked_node, took, ref lie } = finding;
                 if let Some(answer) = lie.clone() {
-                    return self.violated(seen, Kind::AnswerWrong { asked_node, question, answer });
+                    // The examiner's sentences end with the right answer.
+                    let expected = answer.rsplit_once(", expected ").map(|(_, expected)| expected.to_owned());
+                    return self.violated(seen, Kind::AnswerWrong { asked_node, question, answer, expected });
                 }
                 if took > prompt {
                     return self.violated(seen, Kind::AnswerLate { asked_node, question, took, owed: prompt });

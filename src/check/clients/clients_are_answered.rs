@@ -170,7 +170,8 @@ impl Served {
                         if is_loading { time.running_since + time.settings.load_timeout } else { Instant::ZERO };
                     let owed = if has_excuse { first.due.max(loaded_by) } else { due };
                     if let Some(late) = time.late_by(owed.max(may_send)) {
-                        return Err(Kind::ResponseLate { request: first.request.name(), late });
+                        let waited = time.now.monotonic.since(first.arrived);
+                        return Err(Kind::ResponseLate { request: first.request.name(), late, waited });
                     }
                     due
                 }

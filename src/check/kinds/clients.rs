@@ -103,7 +103,7 @@ kinds! { on node;
                 were committed."]
 
     // clients_are_answered
-    ResponseLate "response_late" { request: &'static str, late: Duration }
+    ResponseLate "response_late" { request: &'static str, late: Duration, waited: Duration }
         ("node {node} has not answered a client's {request}, although the answer was due {late:?} ago")
         [rule: "A node answers a client as soon as it can: at once if it does not lead, and otherwise when the \
                 records are committed or the wait of the request is over."]
@@ -134,7 +134,7 @@ kinds! { on node;
         [remedy: "the node accepts the request, or tells the client to try again"]
 
     // answers_are_right
-    AnswerWrong "answer_wrong" { asked_node: usize, question: &'static str, answer: String }
+    AnswerWrong "answer_wrong" { asked_node: usize, question: &'static str, answer: String, expected: Option<String> }
         ("node {asked_node} was asked: {question}; {answer}")
         [rule: "In a cluster without faults, a node answers each request as Kafka's protocol specifies."]
     SpotCheckFailed "spot_check_failed" { question: &'static str, answer: String }

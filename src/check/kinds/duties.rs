@@ -57,7 +57,7 @@ kinds! { on node;
         [rule: "A leader sends its entries, or a snapshot, to every member that answers it and lacks them."]
 
     // clients_are_answered
-    CallUnanswered "call_unanswered" { call: &'static str, epoch: Epoch, reason: &'static str, owed: Duration }
+    CallUnanswered "call_unanswered" { call: &'static str, epoch: Epoch, reason: &'static str, owed: Duration, waited: Duration }
         ("node {node} has not answered {call} that reached it as the leader of epoch {epoch}, although it {reason} for {owed:?}")
         [rule: "A call to a leader returns when its entry is committed, and fails when the leadership ends. If a core leaves the \
                 calls of a former leader open, its adapter declares the habit `abandons_calls`."]

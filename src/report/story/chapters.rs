@@ -26,7 +26,6 @@ pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
         Subject::Fetched { node } => records::fetched(past, node),
         Subject::Exchange { node, peer } => exchange(past, node, peer),
         Subject::Drill => elections::drill(past),
-        Subject::Question => clients::question(past),
         Subject::Idle { node } => idle(past, node),
         Subject::Leaders => elections::leaders(past),
         Subject::Roles => elections::roles(past),

@@ -9,44 +9,8 @@ use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
 use crate::scenario::Fault;
-use crate::text::plain::rounded;
-use crate::trace::event::{Act, Correlation};
-use crate::trace::{Event, EventKind, Place, words};
-
-/// The question whose answer is wrong or late, the answer, and the notes that the asked node took in between.
-pub fn question(past: &Past<'_>) -> Vec<Moment> {
-    let arrival = past.causes(past.last()).find_map(|row| match past.trace[row].kind {
-        EventKind::Received { from: Place::Node(node), .. } => Some((row, node)),
-        _ => None,
-    });
-    let Some((arrived, node)) = arrival else { return Vec::new() };
-    let answered = past.cause(arrived).unwrap_or(arrived);
-    let EventKind::Sent { message: answer, .. } = &past.trace[answered].kind else { return Vec::new() };
-    let Some(Correlation::Response(id)) = answer.correlation() else { return Vec::new() };
-    let client = past.trace[arrived].place;
-    let is_question = |event: &Event| match &event.kind {
-        EventKind::Sent { to, message } => {
-            event.place == client && *to == Place::Node(node) && message.correlation() == Some(Correlation::Request(id))
-        }
-        _ => false,
-    };
-    let Some(asked) = past.trace[..answered].iter().rposition(is_question) else { return Vec::new() };
-    let meanwhile = past.notes().filter(|(row, of, _)| (asked..=answered).contains(row) && *of == node);
-    let mut told: Vec<Moment> =
-        meanwhile.map(|(row, _, note)| Moment::new(Weight::Helpful, row, words::note(note))).collect();
-    told.push(Moment::essential(asked, words::with_fields(&past.trace[asked])));
-    let took = past.trace[arrived].at.since(past.trace[asked].at);
-    told.push(Moment::essential(
-        arrived,
-        format!(
-            "is answered by {}, after {:?}{}",
-            state(past, node, answered),
-            rounded(took),
-            answer.fields_in_words()
-        ),
-    ));
-    told
-}
+use crate::trace::event::Act;
+use crate::trace::{EventKind, Place, words};
 
 /// The refusal of a request, the last time that the refusing node became leader, and the last time that its log diverged.
 pub fn refusal(past: &Past<'_>) -> Vec<Moment> {
@@ -143,7 +107,7 @@ fn sender(past: &Past<'_>, row: usize) -> Option<(u32, usize)> {
 }
 
 /// A node with its role: `n1, leader of epoch 4`.
-fn state(past: &Past<'_>, node: u32, row: usize) -> String {
+pub(super) fn state(past: &Past<'_>, node: u32, row: usize) -> String {
     let role = past.value(node, Field::Role, row).and_then(|role| STATES.get(role as usize));
     match (role, past.value(node, Field::Epoch, row)) {
         (Some(role), Some(epoch)) => format!("n{node}, {role} of epoch {epoch}"),
@@ -156,8 +120,8 @@ mod tests {
     use super::*;
     use crate::ids::Epoch;
     use crate::time::Instant;
-    use crate::trace::EventId;
     use crate::trace::event::{Message, Violation};
+    use crate::trace::{Event, EventId};
 
     #[test]
     fn the_answer_of_a_deposed_leader_is_known_by_its_epoch() {

@@ -31,7 +31,15 @@ impl Mentions {
     pub fn of(name: &str, trace: &[Event], states: &NodeStates, log: &[LogLine]) -> Mentions {
         let place = words::parse_place(name);
         let typed = typed_events(name, place, states);
+        // The messages of whole Kafka are parts of streams, and only its broker events say which of them matter.
+        let client = place.filter(|place| matches!(place, Place::Client(_)) && states.brokers.is_empty());
         let is_own = |event: &Event| match (&event.kind, place) {
+            (
+                EventKind::Sent { to: peer, .. }
+                | EventKind::Received { from: peer, .. }
+                | EventKind::Lost { to: peer, .. },
+                _,
+            ) if client.is_some_and(|client| [event.place, *peer].contains(&client)) => true,
             (EventKind::Tick | EventKind::Disk(_), _) => false,
             (EventKind::Sent { .. }, Some(place)) => event.place == place && typed.contains(&event.id),
             (EventKind::Received { .. }, _) if event.cause.is_some_and(|sent| typed.contains(&sent)) => {
@@ -103,7 +111,7 @@ pub(crate) fn without_kind<'w>(words: &'w str, states: &NodeStates) -> &'w str {
 pub(super) fn sentence(event: &Event) -> String {
     match &event.kind {
         EventKind::State(State::TopicEvent { words, .. } | State::StoryEvent { words, .. }) => words.clone(),
-        _ => words::event(event),
+        _ => words::with_fields(event),
     }
 }
 

@@ -13,6 +13,8 @@
 //! leader. The story has these events, the message that led to the violation, the restarts between them, and the `faults` that were in
 //! force at their nodes.
 //!
+//! A story always has the request that its violation is about (`requests`), and the moment at which a cluster got stuck (`standstill`).
+//!
 //! The story of a violation without a subject is the last events of its node. An early result has no facts, so its
 //! readers get the chain of causes ([`crate::trace::timeline`]).
 //!
@@ -41,9 +43,11 @@ mod picture;
 pub(crate) mod records;
 pub(crate) mod remedy;
 mod repeats;
+mod requests;
 mod servers;
 mod snapshots;
 mod stake;
+mod standstill;
 pub(crate) mod story;
 pub(crate) mod subjects;
 mod tail;

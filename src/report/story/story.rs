@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Details, kinds};
-use crate::report::story::authored;
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::tail::KeptTail;
-use crate::report::story::{brokers, chapters, clients, faults, loops, remedy, servers, snapshots, topics, voters};
+use crate::report::story::{
+    authored, brokers, chapters, clients, faults, loops, remedy, requests, servers, snapshots, standstill, topics,
+    voters,
+};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
@@ -36,6 +38,7 @@ impl Story {
     pub(crate) fn of_past(past: &Past<'_>, details: &Details) -> Story {
         let mut own = [authored::moments, brokers::moments].into_iter().map(|moments| moments(past, details));
         if let Some(moments) = own.find(|moments| !moments.is_empty()) {
+            let moments = with_origin(moments, past, details, past.last());
             return Story { moments, beliefs: beliefs::of(past, past.last()), remedy: None };
         }
         let moments = of_subjects(past, details);
@@ -74,7 +77,7 @@ impl Story {
             belief.end = belief.end.max(Some(tail.offsets.end.0));
         }
         servers::fold_failed_starts(past, &mut moments);
-        let mut moments = shortened(moments);
+        let mut moments = with_origin(shortened(moments), past, details, end);
         moments.extend(brokers::defect_moments(past, &moments));
         moments.extend(faults::in_force(past, &moments));
         moments.sort_stable_by_key(|moment| moment.row);
@@ -86,6 +89,7 @@ impl Story {
 fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let mut moments: Vec<Moment> =
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
+    moments.extend(requests::of(past, details));
     moments.extend(clients::acknowledged_twice(past, details));
     moments.extend(clients::judged_answer(past));
     moments.extend(topics::events(past, details));
@@ -98,6 +102,23 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
     moments.extend(background.into_iter().filter(|_| has_subjects));
     moments.extend(chapters::last_stop(past).filter(|stop| has_subjects || stop.weight == Weight::Essential));
+    moments
+}
+
+/// Adds the request of the violation, and the beginning of a standstill, up to the event `end`. They may be much earlier than the
+/// other moments, and no limit leaves them out.
+fn with_origin(mut moments: Vec<Moment>, past: &Past<'_>, details: &Details, end: usize) -> Vec<Moment> {
+    let request = requests::of(past, details).into_iter().filter(|moment| moment.weight == Weight::Essential);
+    for moment in request.filter(|moment| moment.row <= end) {
+        moments.retain(|told| told.row != moment.row);
+        moments.push(moment);
+    }
+    for moment in standstill::of(past, details) {
+        if moment.row <= end && moments.iter().all(|told| told.row != moment.row) {
+            moments.push(moment);
+        }
+    }
+    moments.sort_stable_by_key(|moment| moment.row);
     moments
 }
 
@@ -124,5 +145,5 @@ fn shortened(mut moments: Vec<Moment>) -> Vec<Moment> {
     moments
 }
 
-/// The most moments in a story beside its faults, so that a reader can survey them.
+/// The most moments in a story beside its faults and its origin, so that a reader can survey them.
 const MOMENTS_MAX: usize = 14;

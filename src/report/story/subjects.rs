@@ -29,8 +29,6 @@ pub enum Subject {
     Exchange { node: u64, peer: Option<u64> },
     /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
     Drill,
-    /// A client's question whose answer led to the violation.
-    Question,
     /// The last event of a node that ticks without end.
     Idle { node: u64 },
     /// The last change of each node's role.
@@ -50,7 +48,6 @@ pub fn of(details: &Details) -> Vec<Subject> {
 /// The subjects of the kinds that have their own; `None` for a subject whose facts are missing.
 fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
     let number = |name: &str| numbers(facts, name).first().copied();
-    let record = |offset: Option<u64>, epoch: Option<u64>| offset.map(|offset| Subject::Record { offset, epoch });
     let on_node = |subject: fn(u64) -> Subject| number("node").map(subject);
     let (loss, unsynced) = (|node| Subject::Loss { node }, |node| Subject::Unsynced { node });
     let (fetch, cut) = (|node| Subject::Fetch { node, offset: None }, |node| Subject::Cut { node });
@@ -87,7 +84,6 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
             vec![number("node").map(|node| Subject::Exchange { node, peer }), leader(number("epoch"))]
         }
         kind if OF_DRILLS.contains(&kind) => vec![Some(Subject::Drill)],
-        "answer_wrong" | "answer_late" => vec![Some(Subject::Question)],
         "idle_ticks" => vec![on_node(|node| Subject::Idle { node })],
         "successor_behind" => {
             // The last Fetch of a node may not have reached the leader.
@@ -105,6 +101,14 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
         "leader_changes_unexpected" | "outage_too_long" | "request_forgotten" => vec![Some(Subject::Leaders)],
         "refused_unfairly" => vec![Some(Subject::Refusal)],
+        _ => of_commits(kind, facts),
+    }
+}
+
+/// The same for the kinds about committed records.
+fn of_commits(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
+    let number = |name: &str| numbers(facts, name).first().copied();
+    match kind {
         "commits_older_epoch" => {
             let last = number("offset").and_then(|end| end.checked_sub(1));
             vec![record(last, number("record_epoch")), leader(number("epoch"))]
@@ -117,7 +121,9 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         }
         // The log has the value at both offsets.
         "value_twice" => numbers(facts, "offsets").into_iter().map(|offset| record(Some(offset), None)).collect(),
-        "committed_removed" => vec![record(number("offset"), number("epoch")), on_node(cut)],
+        "committed_removed" => {
+            vec![record(number("offset"), number("epoch")), number("node").map(|node| Subject::Cut { node })]
+        }
         "leader_lacks_committed" => {
             vec![record(number("offset"), number("record_epoch")), election(number("epoch"))]
         }
@@ -134,6 +140,10 @@ fn usual(facts: &Facts) -> Vec<Subject> {
     let election = if record.is_none() { election(first("epoch")) } else { None };
     let answer = |operation| Subject::Answer { operation };
     record.into_iter().chain(election).chain(facts.numbers("operation").into_iter().map(answer)).collect()
+}
+
+fn record(offset: Option<u64>, epoch: Option<u64>) -> Option<Subject> {
+    offset.map(|offset| Subject::Record { offset, epoch })
 }
 
 fn election(epoch: Option<u64>) -> Option<Subject> {
@@ -166,6 +176,8 @@ const OF_ROLES: &[&str] = &[
     "shutdown_overdue",
     "response_late",
     "response_wrong",
+    "spot_check_failed",
+    "read_not_confirmed",
     "calm_request_unanswered",
     "calm_request_refused",
 ];

@@ -6,8 +6,9 @@ use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, text};
+use crate::scenario::Fault;
 use crate::time::Instant;
-use crate::trace::event::{Message, State, Violation, Voters};
+use crate::trace::event::{Act, Message, State, Violation, Voters};
 use crate::trace::states::{Change, Configuration, NodeChange, NodeSet, NodeStates};
 use crate::trace::{Event, EventId, EventKind, Place};
 
@@ -113,4 +114,47 @@ fn too_many_steps_are_counted_by_their_source() {
         told.contains("1.002s  n0  has handled 3 inputs since 1.000s: 2 from n1, 1 from its timer; the last"),
         "{told}"
     );
+}
+
+/// The sentences of a story. Each event is a second after the one before it, and an arrival is caused by that one.
+fn sentences(kind: &str, facts: Facts, events: Vec<(Place, EventKind)>) -> Vec<String> {
+    let violation = (Place::Node(0), EventKind::Violated(Violation::new("any", String::new())));
+    let event = |(id, (place, kind)): (u64, (Place, EventKind))| {
+        let cause = matches!(kind, EventKind::Received { .. }).then(|| EventId(id - 1));
+        Event { id: EventId(id), cause, at: Instant(id * 1_000_000_000), place, kind }
+    };
+    let events = Vec::from_iter((0..).zip(events.into_iter().chain([violation])).map(event));
+    let past = Past::before_violation(&events).expect("a violation");
+    Story::of_past(&past, &Details { kind: kind.into(), facts }).moments.into_iter().map(|it| it.what).collect()
+}
+
+#[test]
+fn an_unanswered_call_is_found_by_its_time_among_those_of_clients_and_of_the_simulator() {
+    let request = |client, correlation| {
+        let message = Message::Request { name: "append".into(), version: None, correlation, content: None };
+        let (from, to) = (Place::Client(client), Place::Node(0));
+        [(from, EventKind::Sent { to, message: message.clone() }), (to, EventKind::Received { from, message })]
+    };
+    let own = (Place::World, EventKind::Fault(Act::remark_on(0, "gets an append")));
+    let events = [&request(1, 7)[..], &request(2, 8), &[own], &request(3, 9)].concat();
+    for (waited, expected) in [
+        ("6s", &["→ n0  append #7", "gets from c1: append #7, and does not answer"][..]),
+        ("3.5s", &["→ n0  append #8", "gets from c2: append #8, and does not answer"]),
+        ("2999.999ms", &["n0 gets an append"]),
+    ] {
+        let facts = Facts::default().with("waited", Some(Fact::Text(waited.into())));
+        assert_eq!(sentences("call_unanswered", facts, events.clone()), [expected, &["VIOLATED any"]].concat());
+    }
+}
+
+#[test]
+fn a_standstill_has_the_faults_around_its_last_commit_and_the_last_step() {
+    let act = |kind, words: &str| (Place::World, EventKind::Fault(Act { kind, ..Act::remark([1], words) }));
+    let fault = |words| act(Some(Fault::Isolate), words);
+    let commit = |to| (Place::Node(0), EventKind::Note(Note::HighWatermark { to: Offset(to) }));
+    let events = [fault("early"), commit(3), fault("before"), commit(5), fault("after"), fault("between")];
+    let events = [&events[..], &[commit(5), fault("last"), act(None, "step")]].concat();
+    let told = sentences("node_down", Facts::default(), events);
+    let commit = "commits up to offset 5; it commits no more after this";
+    assert_eq!(told, ["before", commit, "after", "last", "step", "VIOLATED any"]);
 }

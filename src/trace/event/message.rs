@@ -123,6 +123,24 @@ impl Message {
         }
     }
 
+    /// The API of a decoded request, such as `Vote`; `None` for any other message.
+    pub(crate) fn requested_api(&self) -> Option<String> {
+        match self {
+            Message::Rpc(rpc) => rpc.requested_api(),
+            Message::Request { name, .. } => Some(name.clone()),
+            _ => None,
+        }
+    }
+
+    /// The same of a response.
+    pub(crate) fn answered_api(&self) -> Option<String> {
+        match self {
+            Message::Rpc(rpc) => rpc.answered_api(),
+            Message::Response { request, .. } => Some(request.clone()),
+            _ => None,
+        }
+    }
+
     /// Its fields by name, without those that have no value; empty if the message was not decoded.
     pub(crate) fn fields(&self) -> Map<String, Value> {
         let decoded = match self {

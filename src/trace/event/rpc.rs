@@ -173,22 +173,37 @@ impl Rpc {
 
     /// Its name in Kafka's protocol, or that of its label.
     pub(super) fn name(&self) -> String {
-        let name = match self {
-            Rpc::VoteRequest { .. } => "VoteRequest",
-            Rpc::VoteResponse { .. } => "VoteResponse",
-            Rpc::BeginEpochRequest { .. } => "BeginQuorumEpochRequest",
-            Rpc::BeginEpochResponse { .. } => "BeginQuorumEpochResponse",
-            Rpc::EndEpochRequest { .. } => "EndQuorumEpochRequest",
-            Rpc::EndEpochResponse { .. } => "EndQuorumEpochResponse",
-            Rpc::FetchRequest { .. } => "FetchRequest",
-            Rpc::FetchResponse { .. } => "FetchResponse",
-            Rpc::SnapshotRequest { .. } => "FetchSnapshotRequest",
-            Rpc::SnapshotResponse { .. } => "FetchSnapshotResponse",
-            Rpc::VoterChange { api, .. } | Rpc::Upgrade { api, .. } => return format!("{api}Request"),
-            Rpc::ChangeOutcome { api, .. } => return format!("{api}Response"),
-            Rpc::Labelled { name, .. } => name,
-        };
-        name.to_owned()
+        match (self, self.requested_api()) {
+            (Rpc::Labelled { name, .. }, _) => name.clone(),
+            (_, Some(api)) => api + "Request",
+            (_, None) => {
+                self.answered_api().expect("invariant: a message without a label asks or answers") + "Response"
+            }
+        }
+    }
+
+    pub(super) fn requested_api(&self) -> Option<String> {
+        Some(match self {
+            Rpc::VoteRequest { .. } => "Vote".to_owned(),
+            Rpc::BeginEpochRequest { .. } => "BeginQuorumEpoch".to_owned(),
+            Rpc::EndEpochRequest { .. } => "EndQuorumEpoch".to_owned(),
+            Rpc::FetchRequest { .. } => "Fetch".to_owned(),
+            Rpc::SnapshotRequest { .. } => "FetchSnapshot".to_owned(),
+            Rpc::VoterChange { api, .. } | Rpc::Upgrade { api, .. } => api.to_string(),
+            _ => return None,
+        })
+    }
+
+    pub(super) fn answered_api(&self) -> Option<String> {
+        Some(match self {
+            Rpc::VoteResponse { .. } => "Vote".to_owned(),
+            Rpc::BeginEpochResponse { .. } => "BeginQuorumEpoch".to_owned(),
+            Rpc::EndEpochResponse { .. } => "EndQuorumEpoch".to_owned(),
+            Rpc::FetchResponse { .. } => "Fetch".to_owned(),
+            Rpc::SnapshotResponse { .. } => "FetchSnapshot".to_owned(),
+            Rpc::ChangeOutcome { api, .. } => api.to_string(),
+            _ => return None,
+        })
     }
 
     pub(super) fn api(&self) -> Api {

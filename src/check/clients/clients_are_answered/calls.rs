@@ -13,6 +13,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::duties::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
+use crate::time::Instant;
 
 /// The unanswered calls of one process, the oldest first. All durations are running times.
 #[derive(Debug, Default)]
@@ -24,6 +25,8 @@ struct OpenCall {
     /// The epoch that the node led at its arrival.
     epoch: Epoch,
     arrived_at: Duration,
+    /// The same by the simulator's clock.
+    called_at: Instant,
     /// The end of the entries that it may wait for, once that is known.
     awaited_end: Option<Offset>,
     /// The last step at which it had a reason to wait.
@@ -40,7 +43,8 @@ impl Calls {
         let (epoch, running) = (core.state.epoch, core.step.running);
         match seen.observation.what {
             ObservedEvent::Called(call) if core.state.role == RoleKind::Leader => {
-                self.0.push(OpenCall { call, epoch, arrived_at: running, awaited_end: None, excused_at: running });
+                let (arrived_at, called_at) = (running, seen.observation.at);
+                self.0.push(OpenCall { call, epoch, arrived_at, called_at, awaited_end: None, excused_at: running });
             }
             ObservedEvent::CallAnswered { id } => {
                 self.0.remove(self.0.iter().position(|open| open.call.id == id)?);
@@ -68,7 +72,8 @@ impl Calls {
         let open = self.0.remove(self.0.iter().position(|open| core.ran_since(open.excused_at) > owed)?);
         let call = if open.call.kind == CallKind::Append { "an append" } else { "a change of voters" };
         let reason = if is_leading(&open) { "has applied its log" } else { "has not led that epoch" };
-        Some(Kind::CallUnanswered { call, epoch: open.epoch, reason, owed })
+        let waited = seen.observation.at.since(open.called_at);
+        Some(Kind::CallUnanswered { call, epoch: open.epoch, reason, owed, waited })
     }
 }
 
