@@ -122,6 +122,9 @@ table! {
     /// A consumer gets batches that are in no log, because a gateway makes them from the records that a core tells. Those are judged.
     RebuiltBatches => RunWithOthers,
 
+    /// A node takes other steps than kraftbed's own node, and at other times. The general form of a rule judges it, where one exists.
+    OtherSteps => RunWithoutOurSteps,
+
     /// A process leads several voters in its first view. Its quorum-state shows whether an earlier process has led that epoch.
     LeadInFirstView => RunWithKafkaFiles,
     /// An incomplete node could win with the vote of a node whose own static list lacks it. Such a node does not vote by its id (R22).
@@ -140,6 +143,8 @@ table! {
     RepeatedVoters => RunWithOtherFiles,
     /// A node that has just replaced entries looks electable, because a core tells its entries before its view.
     EntriesBeforeView => RunWithOtherFiles,
+    /// A log has none of Kafka's control records and checkpoints. The Raft paper's rules for entries and snapshots judge it.
+    PaperLog => RunWithOtherFiles,
 
     /// A follower's high watermark is in no message that the judge saw, because labels have none. The promise `proved_commits` limits it.
     UntoldHighWatermark => RunWithOtherMessages,
@@ -147,6 +152,8 @@ table! {
     QuietCutOffFollower => RunWithOtherMessages,
     /// The first campaign after a handover skips epochs. Raft does not need them to be consecutive.
     SkippedEpochs => RunWithOtherMessages,
+    /// A leader sends its entries unasked, and a vote restarts the timer. The Raft paper's rules for messages judge such a node.
+    PaperMessages => RunWithOtherMessages,
 }
 
 /// The nodes that get an allowance.
@@ -174,6 +181,8 @@ pub(super) enum Cores {
     Others,
     /// All nodes and clients, once a node with another core has started.
     RunWithOthers,
+    /// All nodes, unless all of them are kraftbed's own, which show the judge their timers and connections.
+    RunWithoutOurSteps,
     /// All nodes, if all cores of the run write their files in Kafka's format.
     RunWithKafkaFiles,
     /// All nodes, if a core does not.
@@ -237,6 +246,7 @@ impl Ledger {
             Cores::Ours => declared().is_none(),
             Cores::Others => declared().is_some(),
             Cores::RunWithOthers => self.nodes().iter().any(|mirror| mirror.other_core.is_some()),
+            Cores::RunWithoutOurSteps => !self.is_shown(Evidence::OURS),
             Cores::RunWithKafkaFiles => self.is_shown(Evidence::FILES),
             Cores::RunWithOtherFiles => !self.is_shown(Evidence::FILES),
             Cores::RunWithOtherMessages => !self.is_shown(Evidence::WIRE),

@@ -152,7 +152,8 @@ impl Ledger {
         match observation.what {
             ObservedEvent::Step(step) => self.mirror(node).time.enter(step),
             ObservedEvent::CoreStep(step) => {
-                if self.mirror(node).core.get_or_insert_with(|| CoreProcess::new(step)).enter(node, step) {
+                let process = self.mirror(node).core.get_or_insert_with(|| CoreProcess::new(step));
+                if process.enter(node, step) {
                     self.lose_peer(node);
                 }
             }

@@ -125,7 +125,10 @@ fn is_notable(event: &Event) -> bool {
         EventKind::Fault(act) => act.kind.is_some_and(|kind| !OF_SINGLE_OPERATIONS.contains(&kind)),
         EventKind::State(state) => matches!(
             state,
-            State::Snapshot { event: SnapshotEvent::Installed | SnapshotEvent::Abandoned, .. } | State::Voters { .. } | State::EntriesCut { .. } | State::Leads { .. }
+            State::Snapshot { event: SnapshotEvent::Installed | SnapshotEvent::Abandoned, .. }
+                | State::Voters { .. }
+                | State::EntriesCut { .. }
+                | State::Leads { .. }
         ),
         EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Violated(_) => true,
         _ => false,

@@ -116,7 +116,11 @@ fn is_told(source: &Source, index: usize) -> bool {
 pub fn judges_are_judged(sources: &[Source]) -> Vec<Breach> {
     const LAW: &str = "a property has tests of its own, and objects in one";
     let is_property = |source: &&Source| property_of(source).is_some();
-    let objects = |source: &&Source| source.code.iter().any(|line| line.contains("unwrap_err()"));
+    let objects = |property: &&Source| {
+        let paths = [property.path.clone(), property.path.replace(".rs", "/tests.rs")];
+        let own = sources.iter().filter(|source| paths.contains(&source.path));
+        own.flat_map(|source| &source.code).any(|line| line.contains("unwrap_err()"))
+    };
     let lenient = sources.iter().filter(is_property).filter(|source| !objects(source));
     lenient.map(|source| source.breach(1, LAW, "no test in which it objects")).collect()
 }

@@ -169,8 +169,6 @@ pub(crate) const WHY: &str = "why.json";
 
 /// The page of a result, in its folder.
 pub const PAGE: &str = "report.html";
-/// What `why` found.
-pub const WHY: &str = "why.json";
 
 /// The verdict on a result's history alone, in its folder.
 pub const LINEARIZABILITY: &str = "linearizability.json";

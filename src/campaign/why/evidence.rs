@@ -2,6 +2,7 @@
 //!
 //! A *position* is the index of a drawing event. Its branches draw anew from that event on, so the event at position `k` makes the
 //! difference between the chances at `k` and `k + 1`.
+#![expect(clippy::disallowed_methods, reason = "no run depends on the last digits of these estimates")]
 
 use std::collections::BTreeMap;
 use std::ops::Add;

@@ -95,7 +95,9 @@ fn of_source(source: &DrawSource) -> String {
         "clock" => format!("the clock of n{number}"),
         "restart" => format!("the time or course of a restart of n{number}"),
         "start" => format!("the seed of the next process of n{number}"),
-        "nemesis" | "fault" | "outage" | "role" | "answers" | "drills" => "the time, kind or target of a fault".to_owned(),
+        "nemesis" | "fault" | "outage" | "role" | "answers" | "drills" => {
+            "the time, kind or target of a fault".to_owned()
+        }
         "stops" | "slips" => "whether a fault hits a file operation".to_owned(),
         "script" => "a choice in a step of the scenario".to_owned(),
         "goals" | "operator" => "a request of the operator".to_owned(),

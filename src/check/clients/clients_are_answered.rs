@@ -27,6 +27,7 @@ use std::collections::VecDeque;
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::clients::clients_are_answered::content::Unanswered;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
@@ -105,7 +106,7 @@ impl BuiltIn for ClientsAreAnswered {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
-        if !seen.ledger.is_shown(Evidence::OURS) {
+        if seen.allows(Allowance::OtherSteps) {
             let found = of_node(&mut self.cores, node).observe(seen, &mut self.responses);
             return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
         }

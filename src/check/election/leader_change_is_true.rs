@@ -104,7 +104,7 @@ impl BuiltIn for LeaderChangeIsTrue {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let of_kafka = Evidence::ELECTIONS | Evidence::LISTENER | Evidence::WIRE | Evidence::FILES;
         let applied = match seen.observation.what {
-            ObservedEvent::CoreStep(_) if !seen.ledger.is_shown(Evidence::FILES) => {
+            ObservedEvent::CoreStep(_) if seen.allows(Allowance::PaperLog) => {
                 return self.judge_first_entry(seen).map_or(Ok(()), |kind| self.doubted(seen, kind));
             }
             _ if seen.kinds.overlap(Interests::CORE_STEP) || !seen.ledger.is_shown(of_kafka) => return Ok(()),

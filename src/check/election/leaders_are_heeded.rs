@@ -10,6 +10,7 @@
 
 mod appends;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Evidence, Interests, Violation, of_node};
@@ -36,7 +37,7 @@ impl BuiltIn for LeadersAreHeeded {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
-        if !seen.ledger.is_shown(Evidence::WIRE) {
+        if seen.allows(Allowance::PaperMessages) {
             let found = of_node(&mut self.appends, seen.observation.node).observe(seen, &mut self.answers);
             return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
         }
@@ -89,5 +90,17 @@ mod tests {
         assert!(
             accepts(&mut stage, 4).unwrap_err().message.ends_with("is candidate in epoch 4 with no node as leader")
         );
+    }
+
+    #[test]
+    fn a_library_is_judged_by_its_responses_to_appends() {
+        use crate::check::fixture::library::{appends, library};
+
+        let stage = || library(LeadersAreHeeded::default());
+        Allowance::PaperMessages.still_reports("append_ignored", stage, |stage, variant| {
+            accepts(stage, 4)?;
+            stage.gets(1, 1000, appends(0, 3..4))?;
+            stage.runs_until(1, variant.pick(1001, 1100))
+        });
     }
 }

@@ -97,9 +97,9 @@ impl BuiltIn for VotesAreFair {
                 self.installs.remove(&node);
             }
             ObservedEvent::SnapshotNoted(note) => self.follow_install(seen, note),
-            _ if !seen.ledger.is_shown(Evidence::WIRE) => return self.follow_ballots(seen),
+            _ if seen.allows(Allowance::PaperMessages) => return self.follow_ballots(seen),
             // A core with Kafka's messages keeps Kafka's rules for votes only if it says so.
-            _ if !seen.ledger.is_shown(Evidence::ELECTIONS | Evidence::FILES) => {}
+            _ if !seen.ledger.is_shown(Evidence::ELECTIONS) || seen.allows(Allowance::PaperLog) => {}
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
             ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. }
                 if !seen.allows(Allowance::RefusalAfterResignation) =>
@@ -160,7 +160,7 @@ impl VotesAreFair {
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
         let mirror = seen.ledger.node(node)?;
         let is_static =
-            asked.voter.is_none_or(|voter| voter.directory.is_none()) && seen.ledger.is_shown(Evidence::WIRE);
+            asked.voter.is_none_or(|voter| voter.directory.is_none()) && !seen.allows(Allowance::PaperMessages);
         let is_stranger = is_static && !(mirror.is_listed() && mirror.voters.lists(asked.candidate?));
         let is_unfair = !has_reason && !is_stranger && theirs >= own && self.withheld.get(&node) < Some(&epoch);
         Some(is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what }))

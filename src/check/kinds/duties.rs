@@ -84,7 +84,7 @@ kinds! { on node;
                 adapter declares the habit `early_snapshots`."]
 
     // disk_is_bounded
-    SnapshotOverdue "snapshot_overdue" { snapshot_offset: Offset, applied_offset: Offset, owed: Duration }
+    NextSnapshotMissing "next_snapshot_missing" { snapshot_offset: Offset, applied_offset: Offset, owed: Duration }
         ("node {node} has applied its log up to {applied_offset}, and its newest snapshot ends at {snapshot_offset}; the next one has \
           been due for {owed:?}")
         [rule: "A node takes a snapshot when its log has grown by the size that its settings give."]

@@ -19,6 +19,7 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::duties;
 use crate::check::kinds::replication::Kind;
@@ -88,7 +89,7 @@ impl BuiltIn for RequestsKeepRules {
                 self.requests += u64::from(message.is_vote_request() || message.kind == MessageKind::AppendRequest);
                 return fault_of_core(seen, message).map_or(Ok(()), |kind| self.doubted(seen, kind));
             }
-            _ if !seen.ledger.is_shown(Evidence::OURS) => {}
+            _ if seen.allows(Allowance::OtherSteps) => {}
             ObservedEvent::Outbound { connection, what } => {
                 return self.follow(seen, connection, what).or_else(|kind| self.violated(seen, kind));
             }
@@ -373,5 +374,16 @@ mod tests {
         stage.is(1, RoleKind::Candidate, 3).unwrap();
         stage.sends(1, asks(2, 3, (3, 2))).unwrap();
         assert!(stage.sends(1, asks(3, 3, (3, 2))).unwrap_err().message.contains("which is no voter"));
+    }
+
+    #[test]
+    fn another_core_keeps_only_the_general_rules() {
+        use crate::check::fixture::library::{appends, library};
+
+        let stage = || library(RequestsKeepRules::default());
+        Allowance::OtherSteps.still_reports("append_misnames_entry", stage, |stage, variant| {
+            stage.see(1, ObservedEvent::ChunkRequested { position: 64, written_bytes: 0 })?;
+            stage.sends(0, RaftMessage { last_epoch: Some(crate::ids::Epoch(variant.pick(2, 1))), ..appends(1, 2..3) })
+        });
     }
 }

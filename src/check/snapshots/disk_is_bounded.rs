@@ -12,6 +12,7 @@ mod growth;
 mod interval;
 mod retention;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::StoredBytes;
 use crate::check::event::{DamageEvent, ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
@@ -61,11 +62,11 @@ impl BuiltIn for DiskIsBounded {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
-        if !seen.ledger.is_shown(Evidence::FILES) {
+        if seen.allows(Allowance::PaperLog) {
             let found = of_node(&mut self.cores, seen.observation.node).observe(seen, &mut self.judged);
             return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
         }
-        if !seen.ledger.is_shown(Evidence::OURS) {
+        if seen.allows(Allowance::OtherSteps) {
             return Ok(());
         }
         let ObservedEvent::Stored(stored) = seen.observation.what else {

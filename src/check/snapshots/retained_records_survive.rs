@@ -9,6 +9,7 @@ mod needs;
 
 use std::collections::BTreeSet;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Evidence, ExercisedBy, Interests, Violation, of_node};
@@ -64,7 +65,7 @@ impl BuiltIn for RetainedRecordsSurvive {
                 let found = of_node(&mut self.cores, seen.observation.node).observe(seen, &mut self.judged);
                 return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
             }
-            _ if !seen.ledger.is_shown(Evidence::OURS) => {}
+            _ if seen.allows(Allowance::OtherSteps) => {}
             ObservedEvent::Down { .. } => *process = Process::default(),
             ObservedEvent::Step(step) => process.is_writing = step.is_writing,
             ObservedEvent::SnapshotNoted(&(SnapshotNote::Saved { id, .. } | SnapshotNote::Installed { id, .. })) => {

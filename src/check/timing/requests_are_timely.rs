@@ -26,6 +26,7 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::step::{NEVER, Outbound, StepInput};
@@ -108,7 +109,7 @@ impl BuiltIn for RequestsAreTimely {
             let found = of_node(&mut self.cores, node).observe(seen, &mut self.roles);
             return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
         }
-        let Some(mirror) = seen.ledger.node(node).filter(|_| seen.ledger.is_shown(Evidence::OURS)) else {
+        let Some(mirror) = seen.ledger.node(node).filter(|_| !seen.allows(Allowance::OtherSteps)) else {
             return Ok(());
         };
         let requests = of_node(&mut self.nodes, node);

@@ -35,6 +35,7 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::raft_message::{MessageKind, RaftMessage};
@@ -116,7 +117,7 @@ impl BuiltIn for TimersAreKept {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let node = seen.observation.node;
-        if !seen.ledger.is_shown(Evidence::OURS) {
+        if seen.allows(Allowance::OtherSteps) {
             return self.observe_core(seen);
         }
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known) else { return Ok(()) };

@@ -11,6 +11,7 @@
 
 mod fetch_times;
 
+use crate::check::allowances::Allowance;
 use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
@@ -65,7 +66,7 @@ impl BuiltIn for QuorumIsDescribedTruly {
             return Ok(());
         };
         if !seen.kinds.overlap(Interests::DESCRIBE | Interests::DELIVERED) {
-            let is_judged = state.role == RoleKind::Leader && seen.ledger.is_shown(Evidence::OURS);
+            let is_judged = state.role == RoleKind::Leader && !seen.allows(Allowance::OtherSteps);
             let times = is_judged.then(|| of_node(&mut self.times, seen.observation.node));
             return times
                 .and_then(|it| it.observe(seen, mirror, &state))

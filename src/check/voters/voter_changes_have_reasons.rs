@@ -76,7 +76,7 @@ impl BuiltIn for VoterChangesHaveReasons {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
-        if !seen.ledger.is_shown(Evidence::FILES | Evidence::WIRE) {
+        if seen.allows(Allowance::PaperLog) || seen.allows(Allowance::PaperMessages) {
             let (requests, judged) = &mut self.libraries;
             let found = of_node(requests, seen.observation.node).observe(seen, judged);
             return found.map_or(Ok(()), |kind| self.doubted(seen, kind));
@@ -237,6 +237,20 @@ mod tests {
             let change = &VoterChange::Add { key: sender, listeners: Vec::new(), waits_for_commit: true };
             stage.see(0, ObservedEvent::ChangeArrived { change })?;
             stage.writes_voters(0, 3, &[0, 1, 2, 3])
+        });
+    }
+
+    #[test]
+    fn a_library_is_judged_by_the_calls_that_it_has_got() {
+        use crate::check::core_step::{Call, CallKind};
+        use crate::check::fixture::library::library;
+
+        let stage = || library(VoterChangesHaveReasons::default());
+        Allowance::PaperLog.still_reports("member_change_not_requested", stage, |stage, variant| {
+            stage.writes_voters(0, 3, &[0, 1, 2])?;
+            stage.see(0, ObservedEvent::Called(Call { id: 1, kind: CallKind::RemoveMember(variant.pick(2, 1)) }))?;
+            stage.writes_voters(0, 4, &[0, 1])?;
+            stage.runs_until(0, 10)
         });
     }
 }

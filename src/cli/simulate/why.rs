@@ -89,7 +89,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     drop(runs);
     drop(task);
     outputs::write(&folder.join(files::WHY), Purpose::DecisiveEvents, (schema::pretty(&file) + "\n").as_bytes())?;
-    report::write_page(&folder)?;
+    report::rewrite_page(&folder)?;
     let headline =
         format!("FAILED {}: {}", violation.property, plain::without_stacks(&stack::headline(&violation.message)));
     let headline = plain::folded(&format!("{} (at {})\n", plain::line(headline), violation.at.rounded()));

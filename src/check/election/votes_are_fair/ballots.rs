@@ -74,7 +74,7 @@ impl VotesAreFair {
         let may_refuse = !are_voters || is_stale || seen.allows(Allowance::EndAfterDiskError);
         Ballot {
             candidate,
-            asked: asked.clone(),
+            asked: *asked,
             since: core.step.running,
             if_refused: answer(false).filter(|_| !may_refuse),
             if_granted: answer(true),

@@ -50,7 +50,7 @@ impl Growth {
                 }
                 self.due_since.get_or_insert(step.running);
                 self.due_since.take_if(|since| core.ran_since(*since) > owed)?;
-                return Some(Kind::SnapshotOverdue {
+                return Some(Kind::NextSnapshotMissing {
                     snapshot_offset: self.snapshot_end,
                     applied_offset: self.applied,
                     owed,

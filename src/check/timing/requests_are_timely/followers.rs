@@ -17,8 +17,8 @@ use crate::check::core_process::{CoreNode, node_of};
 use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::duties::Kind;
+use crate::check::of_node;
 use crate::check::raft_message::{MessageKind, RaftMessage};
-use crate::check::{Evidence, of_node};
 use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::view::RoleKind;
 
@@ -77,7 +77,7 @@ impl Followers {
             return None;
         }
         let (is_leader, now) = (core.state.role == RoleKind::Leader, core.step.running);
-        let is_fetched = seen.ledger.is_shown(Evidence::WIRE);
+        let is_fetched = !seen.allows(Allowance::PaperMessages);
         self.peers.iter_mut().enumerate().for_each(|(node, peer)| peer.has_accepted &= core.relies_on(node));
         let is_reliable =
             |voter: ReplicaKey| (voter.admits(core.state.key) || core.relies_on(node_of(voter))).then_some(());

@@ -9,13 +9,13 @@
 
 use std::time::Duration;
 
+use crate::check::Interests;
 use crate::check::allowances::Allowance;
 use crate::check::core_process::{CoreNode, node_of};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::duties::Kind;
 use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::check::reach::Nodes;
-use crate::check::{Evidence, Interests};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
@@ -116,7 +116,7 @@ impl Campaigns {
         if message.kind == MessageKind::VoteResponse {
             let heard_at = self.candidate_heard_at.take();
             let epoch = message.epoch.filter(|&epoch| message.ok == Some(true) && epoch > self.voted_in);
-            if let Some((epoch, at)) = epoch.zip(heard_at).filter(|_| !seen.ledger.is_shown(Evidence::WIRE)) {
+            if let Some((epoch, at)) = epoch.zip(heard_at).filter(|_| seen.allows(Allowance::PaperMessages)) {
                 (self.voted_in, self.restart) = (epoch, self.restart.max(Some((epoch, at, "granted a vote"))));
             }
         }
@@ -231,7 +231,9 @@ mod tests {
 
     #[test]
     fn a_core_that_campaigns_on_request_still_needs_its_timer() {
-        Allowance::UnpromptedCampaign
-            .still_reports("never_campaigns", following, |stage, variant| campaigns_at(stage, variant.pick(501, 1301)));
+        Allowance::UnpromptedCampaign.still_reports("never_campaigns", following, |stage, variant| {
+            let millis = variant.pick(501, 1301);
+            campaigns_at(stage, millis)
+        });
     }
 }
