@@ -39,7 +39,8 @@ pub(crate) fn conclusion(findings: &Findings, draws: &[DrawingEvent]) -> String 
             from_start.runs
         );
     }
-    match narrowest_rise(findings) {
+    let is_common = from_start.failed * 2 > from_start.runs;
+    match narrowest_rise(findings).filter(|_| !is_common) {
         Some([(first, before), (end, after)]) => format!(
             "No single event stands out. The chance rises over several events, from {} at {} to {} at {}. `shrink` removes \
              the events that the failure does not need.",
