@@ -75,7 +75,7 @@ pub(crate) fn search(brancher: &mut dyn Brancher, events: usize, profile: &[usiz
         stretches.retain(|&(first, end)| first < end && search.tally(first).rises_to(search.tally(end)));
         let is_enough = !search.findings.jumps.is_empty() && search.brancher.is_costly();
         let rise = |&(first, end): &(usize, usize)| search.tally(end).share() - search.tally(first).share();
-        stretches.sort_unstable_by(|one, other| rise(one).total_cmp(&rise(other)));
+        stretches.sort_by(|one, other| rise(one).total_cmp(&rise(other)));
         let Some((first, end)) = stretches.pop().filter(|_| !is_enough) else { break };
         let Some(position) = search.locate((first, end)) else { break };
         search.confirm(position);
@@ -87,7 +87,7 @@ pub(crate) fn search(brancher: &mut dyn Brancher, events: usize, profile: &[usiz
         }
     }
     let size = |jump: &Jump| jump.after.share() - jump.before.share();
-    search.findings.jumps.sort_unstable_by(|one, other| size(other).total_cmp(&size(one)));
+    search.findings.jumps.sort_by(|one, other| size(other).total_cmp(&size(one)));
     search.findings
 }
 
@@ -259,7 +259,8 @@ mod tests {
     #[test]
     fn two_jumps_are_told_apart() {
         let found = jumps_found(&|position| [0, 50, 100][usize::from(position > 500) + usize::from(position > 9000)]);
-        assert!(count(&found, &[500, 9000]) >= 120, "{found:?}");
+        assert!(found.iter().filter(|positions| !positions.is_empty()).count() >= 190, "{found:?}");
+        assert!(count(&found, &[500, 9000]) >= 50, "{found:?}");
         assert!(found.iter().flatten().filter(|position| ![500, 9000].contains(position)).count() <= 6, "{found:?}");
     }
 

@@ -42,7 +42,7 @@ pub(crate) fn conclusion(findings: &Findings, draws: &[DrawingEvent]) -> String 
     let is_common = from_start.failed * 2 > from_start.runs;
     match narrowest_rise(findings).filter(|_| !is_common) {
         Some([(first, before), (end, after)]) => format!(
-            "No single event stands out. The chance rises over several events, from {} at {} to {} at {}. `shrink` removes \
+            "No single event is confirmed as decisive. The chance rises from {} at {} to {} at {}. `shrink` removes \
              the events that the failure does not need.",
             chance(before),
             time(first),

@@ -277,6 +277,7 @@ mod tests {
     #[test]
     fn another_core_may_refuse_while_it_follows_a_leader_that_has_resigned() {
         Allowance::RefusalAfterResignation.still_reports("vote_refused_without_reason", stage, |stage, variant| {
+            stage.shows_only(Evidence::ALL);
             stage.answer(1, &end(4, &[2, 1]), &answer(4, Some(0), ResponseBody::EndQuorumEpoch))?;
             refuse(stage, &pre_vote((3, 2)), variant.pick(Some(0), None))
         });
@@ -285,6 +286,7 @@ mod tests {
     #[test]
     fn a_vote_is_owed_again_only_to_the_same_directory() {
         Allowance::RefusalByDirectory.still_reports("vote_refused_without_reason", stage, |stage, variant| {
+            stage.shows_only(Evidence::ALL);
             stage.node(1).vote = Some(variant.pick(key(2), keyed(2)));
             stage.step(1)?;
             let Request::Vote(asked) = vote(2, 4, (3, 2)) else { unreachable!("a vote") };

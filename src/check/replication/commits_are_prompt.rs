@@ -237,10 +237,10 @@ mod tests {
 
     #[test]
     fn a_commit_is_due_when_a_voter_has_left() {
-        let mut stage = appended();
+        let mut stage = Stage::dynamic(CommitsArePrompt::default());
+        stage.has_other_core(0);
         stage.runs_until(0, 1000).unwrap();
-        stage.shows_voters(&[0]);
-        stage.step(0).unwrap();
+        stage.writes_voters(0, 3, &[0]).unwrap();
         assert!(stage.runs_until(0, 1026).unwrap_err().message.contains("1 of 1 voters"));
     }
 

@@ -243,9 +243,8 @@ mod tests {
     #[test]
     fn a_library_is_judged_by_the_calls_that_it_has_got() {
         use crate::check::core_step::{Call, CallKind};
-        use crate::check::fixture::library::library;
 
-        let stage = || library(VoterChangesHaveReasons::default());
+        let stage = || Stage::dynamic(VoterChangesHaveReasons::default());
         Allowance::PaperLog.still_reports("member_change_not_requested", stage, |stage, variant| {
             stage.writes_voters(0, 3, &[0, 1, 2])?;
             stage.see(0, ObservedEvent::Called(Call { id: 1, kind: CallKind::RemoveMember(variant.pick(2, 1)) }))?;

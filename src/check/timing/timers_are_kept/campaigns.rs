@@ -205,6 +205,7 @@ mod tests {
     fn a_vote_restarts_the_timer() {
         let mut stage = following();
         stage.gets(1, 590, asks(2, 3, (3, 2))).unwrap();
+        stage.is(1, RoleKind::Unattached, 3).unwrap();
         stage.sends(1, votes(2, 3, true)).unwrap();
         assert!(campaigns_at(&mut stage, 600).unwrap_err().message.contains("10ms after it granted a vote"));
     }
