@@ -51,6 +51,8 @@ table! {
     EarlySnapshot => HavingEarlySnapshots,
     /// A former leader never answers the calls that it had taken.
     AbandonedCall => HavingAbandonedCalls,
+    /// A new leader appends no entry until a client does. Raft permits that, so a core without habits may do it, too.
+    NoFirstEntry => HavingNoFirstEntry,
     /// A node omits a step, or takes one, for a reason that the run does not show. Its adapter has not said which habits it has.
     UndeclaredHabit => WithoutHabits,
 
@@ -171,6 +173,7 @@ pub(super) enum Cores {
     HavingUnpromptedCampaigns,
     HavingEarlySnapshots,
     HavingAbandonedCalls,
+    HavingNoFirstEntry,
     /// The nodes whose adapter lacks the feature `habits`, unless they send Kafka's messages. They get a warning.
     WithoutHabits,
     /// The nodes of a run in which no core comes with kraftbed or sends Kafka's messages. They get a warning.
@@ -215,6 +218,7 @@ pub(crate) struct Habits {
     pub unprompted_campaigns: bool,
     pub early_snapshots: bool,
     pub abandons_calls: bool,
+    pub no_first_entry: bool,
 }
 
 impl Seen<'_> {
@@ -241,6 +245,7 @@ impl Ledger {
             Cores::HavingUnpromptedCampaigns => declared().is_some_and(|it| it.habits.unprompted_campaigns),
             Cores::HavingEarlySnapshots => declared().is_some_and(|it| it.habits.early_snapshots),
             Cores::HavingAbandonedCalls => declared().is_some_and(|it| it.habits.abandons_calls),
+            Cores::HavingNoFirstEntry => declared().is_some_and(|it| it.habits.no_first_entry),
             Cores::WithoutHabits => declared().is_some_and(|it| it.habits.are_unknown),
             Cores::Warned => declared().is_some_and(|it| it.is_warned),
             Cores::Ours => declared().is_none(),

@@ -171,7 +171,7 @@ fn core_check_says_what_to_mend() {
     let toy = toy_in_one_file();
     // Each mistake: a text of the toy, the text in its place, and the number of the rule that this breaks.
     let mistakes = [
-        ("\":\")), flush=True)", "\":\")), flush=True)\n        print('more', flush=True)", 1),
+        ("\":\")), flush=True)", "\":\")), flush=True)\n            print('more', flush=True)", 1),
         ("{\"type\": \"error\", \"code\": 10", "{\"type\": \"sorry\", \"code\": 10", 3),
         ("message[\"now\"]\n", "message[\"now\"] + int(__import__('time').time() * 1000) % 5\n", 4),
         ("random.Random(start[\"seed\"])", "random", 4),
@@ -184,7 +184,7 @@ fn core_check_says_what_to_mend() {
         ("def on_tick(self, _):\n", "def on_tick(self, _):\n        if self.now > 3000: return\n", 8),
         ("\"read_ok\", in_reply_to=request[\"msg_id\"]", "\"read_ok\", in_reply_to=1 + request[\"msg_id\"]", 9),
         ("\"epoch\": self.term, ", "", 10),
-        ("\":\")), flush=True)", "\":\")), flush=True)\n    sys.exit(3)", 11),
+        ("\":\")), flush=True)", "\":\")), flush=True)\n        sys.exit(3)", 11),
     ];
     let try_one = |number: usize| {
         let (of, by, rule) = mistakes[number];
@@ -207,7 +207,7 @@ fn core_check_says_what_is_wrong_with_a_greeting() {
     let desk = Desk::new("core_greeting");
     let toy = toy_in_one_file();
     let mistakes = [
-        ("for line in sys.stdin:", "print('ready', flush=True)\n    for line in sys.stdin:", "BROKEN  rule 1, "),
+        ("for line in sys.stdin:", "print('ready', flush=True)\n        for line in sys.stdin:", "BROKEN  rule 1, "),
         ("\"disk\": \"blocking\"", "\"disk\": \"sync\"", "BROKEN  rule 3, "),
     ];
     for (of, by, expected) in mistakes {

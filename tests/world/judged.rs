@@ -102,7 +102,7 @@ fn the_last_lines_count_the_properties() {
     let stored: Value = serde_json::from_str(&desk.read("sim-results/check_calm/1/verdict.json")).expect("JSON");
     let [judged, all, cannot_apply, left_out, idle] = counts(&told)[..] else { panic!("{}", told.stdout) };
     let listed = |key: &str| stored[key].as_array().map_or(0, Vec::len);
-    assert_eq!((all, cannot_apply, left_out), (kraftbed::check::all().len(), 34, 12));
+    assert_eq!((all, cannot_apply, left_out), (kraftbed::check::all().len(), 22, 15));
     assert_eq!((listed("cannot_apply"), listed("unjudged")), (cannot_apply, cannot_apply + left_out));
     assert!(told.code == 0 && judged > 20 && judged + cannot_apply + left_out + idle == all, "{}", told.stdout);
     assert_eq!(counts(&desk.call(&["sweep", "check_calm", "--seeds", "1", "--core", "toy", "-v"])), counts(&told));

@@ -93,7 +93,7 @@ const WRITE_AFTER_A_BUILD: [(&str, &str); 2] = [("source", "folder"), ("maven", 
 
 /// The options and positional arguments whose paths are only read.
 const READ: &str = "--baseline --class-path --command-config --config --core-patch --delays --general --known --library \
-    --node-program --payload-file --producer.config file files first later run shards";
+    --node-program --payload-file --producer.config file files first later one other run shards";
 
 const OF_USER: &str = "<!doctype html>\n<title>My notes on kraftbed</title>\n";
 

@@ -10,6 +10,12 @@ fn events(desk: &Desk, result: &Value) -> Vec<Value> {
     desk.read(&file).lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
 
+fn json(desk: &Desk, words: &[&str]) -> Value {
+    let answer = desk.call(&[words, &["--output-format", "json"]].concat());
+    assert_eq!(answer.code, 0, "{words:?}: {}", answer.stderr);
+    serde_json::from_str(&answer.stdout).expect("one JSON object on stdout")
+}
+
 /// The words after the program's name in a printed command.
 fn words(command: &Value) -> Vec<&str> {
     command.as_str().expect("a command").split_whitespace().skip(1).collect()
@@ -29,7 +35,7 @@ fn a_branch_equals_its_parent_up_to_its_start_and_replays() {
     assert_ne!(run(&["--branch", "3s:2"])["digest"], branch["digest"]);
     assert_eq!(run(&["--branch", "3s:0"])["digest"], parent["digest"]);
     let resolved = format!("{}/scenario.json", branch["folder"].as_str().unwrap());
-    let again = desk.json(&["run", &resolved, "--seed", "7"], 0);
+    let again = desk.json(&["run", &resolved], 0);
     assert_eq!(events(&desk, &again), of_branch);
 }
 
@@ -48,7 +54,7 @@ fn why_names_an_event_and_a_branch_that_passes() {
     let with_event = seeds::find("why: a decisive event", 40, |seed| {
         let run = desk.call(&["run", "dense_clients", "--seed", &seed.to_string(), "--plant", "resigned_forever"]);
         let folder = format!("sim-results/dense_clients/{seed}");
-        let found = if run.code == 1 { desk.json(&["why", &folder, "--jobs", "2"], 0) } else { Value::Null };
+        let found = if run.code != 0 { json(&desk, &["why", &folder, "--jobs", "2"]) } else { Value::Null };
         let has_event = found["decisive"][0]["passing"].is_object();
         if has_event { Ok((folder, found)) } else { Err(found["conclusion"].to_string()) }
     });
@@ -58,23 +64,23 @@ fn why_names_an_event_and_a_branch_that_passes() {
     assert!(share(&decisive["after"]) > share(&decisive["before"]) + 0.2, "{found}");
 
     assert_eq!(desk.call(&words(&decisive["passing"]["replay"])).code, 0);
-    let difference = desk.json(&words(&decisive["passing"]["diff"]), 0);
+    let difference = json(&desk, &words(&decisive["passing"]["diff"]));
     let first = decisive["trace_events"][0].as_u64().unwrap();
     let common = difference["common_events"].as_u64().unwrap();
     assert!(first <= common && difference["equal"] == false, "{difference}");
     assert!(desk.read(&format!("{folder}/report.html")).contains("raises the chance"));
     assert_eq!(serde_json::from_str::<Value>(&desk.read(&format!("{folder}/why.json"))).unwrap(), *found);
-    assert_eq!(desk.json(&["why", folder, "--jobs", "1"], 0), *found);
+    assert_eq!(json(&desk, &["why", folder, "--jobs", "1"]), *found);
 }
 
 #[test]
 fn why_names_no_event_if_every_schedule_fails_or_if_it_has_no_time() {
     let desk = Desk::new("why-without-event");
-    let found = desk.json(&["why", FAILS, "--seed", "1"], 0);
+    let found = json(&desk, &["why", FAILS, "--seed", "1"]);
     let conclusion = found["conclusion"].as_str().unwrap();
     assert!(found["decisive"] == Value::Array(Vec::new()) && conclusion.starts_with("No moment stands out"), "{found}");
 
-    let hurried = desk.json(&["why", FAILS, "--seed", "1", "--time-limit", "1ms"], 0);
+    let hurried = json(&desk, &["why", FAILS, "--seed", "1", "--time-limit", "1ms"]);
     assert!(hurried["decisive"] == Value::Array(Vec::new()) && hurried["limit"] == "time", "{hurried}");
     assert!(hurried["conclusion"].as_str().unwrap().contains("too few"), "{hurried}");
 
@@ -88,9 +94,9 @@ fn diff_of_one_seed_with_and_without_a_bug_begins_at_the_bug() {
     desk.write("mended.json", desk.read(FAILS).replace(r#""plant": "restarts_as_leader", "#, ""));
     let (failed, passed) = (desk.json(&["run", FAILS], 1), desk.json(&["run", "mended.json"], 0));
     let [failed, passed] = [&failed, &passed].map(|result| result["folder"].as_str().unwrap());
-    let difference = desk.json(&["diff", failed, passed], 0);
+    let difference = json(&desk, &["diff", failed, passed]);
     assert!(difference["first"][0]["what"].as_str().unwrap().contains("leader"), "{difference}");
-    assert_eq!(desk.json(&["diff", failed, failed], 0)["equal"], true);
+    assert_eq!(json(&desk, &["diff", failed, failed])["equal"], true);
 
     let wrong = desk.call(&["diff", failed, "scenarios"]);
     assert!(wrong.code == 2 && wrong.stderr.contains("scenarios: found no readable verdict.json"), "{}", wrong.stderr);

@@ -43,7 +43,8 @@ impl LeaderChangeIsTrue {
         let has_own_entry = core.mirror.log.last().is_some_and(|last| last.epoch == leader.epoch);
         let is_committed = leader.high_watermark.unwrap_or_default() >= leader.log_end;
         let (is_due, owed) = (!has_own_entry && !is_committed, core.step.prompt());
-        let is_late = is_due && core.ran_since(*since) > owed && !seen.allows(Allowance::EndAfterDiskError);
+        let is_excused = seen.allows(Allowance::NoFirstEntry) || seen.allows(Allowance::EndAfterDiskError);
+        let is_late = is_due && core.ran_since(*since) > owed && !is_excused;
         is_late.then_some(duties::Kind::FirstEntryMissing { epoch: leader.epoch, owed })
     }
 
@@ -200,5 +201,23 @@ mod tests {
         };
         leads_with(3).unwrap();
         assert!(leads_with(2).unwrap_err().message.contains("has appended no entry"));
+    }
+
+    #[test]
+    fn a_leader_may_wait_for_a_client_but_no_epoch_of_kafka_begins_with_a_clients_record() {
+        use crate::check::fixture::library::library;
+        use crate::check::fixture::mark;
+
+        let stage = || library(LeaderChangeIsTrue::default());
+        Allowance::NoFirstEntry.still_reports("leader_change_unreadable", stage, |stage, variant| {
+            stage.node(1).write(&[mark(3, 4, 2)]);
+            stage.leads(1, 3)?;
+            stage.runs_until(1, 10)?;
+            stage.runs_until(1, 36)?;
+            stage.shows_only(Evidence::ALL);
+            let batches = [crate::check::fixture::batch(0, 2, &[7])];
+            let batches = variant.pick(&batches[..0], &batches[..]);
+            stage.see(1, ObservedEvent::Applied { batches, end: Offset(1), machine: 0 })
+        });
     }
 }

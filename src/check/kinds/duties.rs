@@ -74,7 +74,8 @@ kinds! { on node;
     // leader_change_is_true
     FirstEntryMissing "first_entry_missing" { epoch: Epoch, owed: Duration }
         ("node {node} has led epoch {epoch} for more than {owed:?}, and has appended no entry of it, although its log is not committed")
-        [rule: "A new leader appends an entry of its own epoch at once, because it cannot commit the earlier entries without one."]
+        [rule: "A new leader appends an entry of its own epoch at once, because it cannot commit the earlier entries without one. \
+                If the leader waits for a client, its adapter declares the habit `no_first_entry`."]
 
     // retained_records_survive
     NeedlessSnapshot "needless_snapshot" { epoch: Epoch, follower_node: usize, matched_offset: Offset, start_offset: Offset }

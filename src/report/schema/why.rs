@@ -31,10 +31,13 @@ pub(crate) struct WhyFile {
 /// The branches that draw other random numbers from one event on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Chance {
+    /// The time of the event.
     pub at_nanoseconds: u64,
+    /// The first event of the branches, as `--branch` takes it.
     pub event: u64,
     /// So many of the `runs` have the same failure.
     pub failed: u64,
+    /// The branches that have ended with a verdict.
     pub runs: u64,
 }
 
@@ -45,7 +48,7 @@ pub(crate) struct DecisiveEvent {
     pub after: Chance,
     /// The branches that draw them anew.
     pub before: Chance,
-    /// What the numbers have decided, in words, such as `the delay of a message from n1 to n2`.
+    /// What the numbers have decided, in words, such as `the delay or loss of a message`.
     pub drawn: Vec<String>,
     /// The nearest branch that passes; null if none was found.
     pub passing: Option<PassingBranch>,
@@ -82,6 +85,7 @@ pub(crate) struct DiffOutput {
 /// An event of a trace.
 #[derive(Debug, Serialize)]
 pub(crate) struct DifferingEvent {
+    /// Its virtual time.
     pub at_nanoseconds: u64,
     /// As in `events.jsonl`.
     pub id: u64,

@@ -41,15 +41,25 @@ impl ForeignNodes<'_> {
     pub(super) fn habits(&self, plan: &Plan, host: HostId) -> Habits {
         let Some(core) = self.core(host).filter(|core| core.has(Feature::Habits)) else {
             let are_unknown = !self.evidence.has(Evidence::WIRE);
-            return Habits { are_unknown, calls_time_out: true, ..Habits::default() };
+            return Habits { are_unknown, calls_time_out: true, no_first_entry: true, ..Habits::default() };
         };
         let text = self.core_text(plan, host);
         let is_on = core.declared.switches(plan, &text);
         let has =
             |name| core.declared.habits.0.get(name).is_some_and(|flags| flags.is_empty() || flags.iter().any(&is_on));
-        let [leases, calls_time_out, unprompted_campaigns, early_snapshots, abandons_calls] = NAMES.map(has);
-        Habits { are_unknown: false, leases, calls_time_out, unprompted_campaigns, early_snapshots, abandons_calls }
+        let [leases, calls_time_out, unprompted_campaigns, early_snapshots, abandons_calls, no_first_entry] =
+            NAMES.map(has);
+        Habits {
+            are_unknown: false,
+            leases,
+            calls_time_out,
+            unprompted_campaigns,
+            early_snapshots,
+            abandons_calls,
+            no_first_entry,
+        }
     }
 }
 
-const NAMES: [&str; 5] = ["leases", "calls_time_out", "unprompted_campaigns", "early_snapshots", "abandons_calls"];
+const NAMES: [&str; 6] =
+    ["leases", "calls_time_out", "unprompted_campaigns", "early_snapshots", "abandons_calls", "no_first_entry"];
