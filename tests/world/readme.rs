@@ -66,13 +66,14 @@ impl Command {
         self.words.join(" ")
     }
 
-    /// The exit code: that of a violation if the command plants a bug, or if its output shows one. `shrink` succeeds if the
-    /// run fails.
+    /// The exit code: that of a violation if the command plants a bug, or if its output shows one. `shrink` and `why` succeed
+    /// if the run fails.
     fn code(&self) -> i32 {
         let is_violated = self.output.iter().any(|line| {
             line.contains("NOT linearizable") || line.contains("LOST RECORD") || line.starts_with("FAILED ")
         });
-        let is_planted = self.words[0] != "shrink" && self.words.iter().any(|word| word == "--plant");
+        let is_planted =
+            !["shrink", "why"].contains(&&*self.words[0]) && self.words.iter().any(|word| word == "--plant");
         i32::from(is_violated || is_planted)
     }
 

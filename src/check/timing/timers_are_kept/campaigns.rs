@@ -16,7 +16,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::duties::Kind;
 use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::check::reach::Nodes;
-use crate::ids::Epoch;
+use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
 use crate::time::Instant;
@@ -40,8 +40,8 @@ pub(super) struct Campaigns {
     active_at: Duration,
     /// Whether it has campaigned since it last followed a leader.
     has_campaigned: bool,
-    /// When it handled the order to campaign that it has not obeyed.
-    ordered_at: Option<Duration>,
+    /// When it handled the order to campaign that it has not obeyed, and the high watermark that it had shown by then.
+    ordered_at: Option<(Duration, Option<Offset>)>,
     /// The voters whose votes it has handled as a candidate, and when it handled the last one.
     granted: (Nodes, Duration),
 }
@@ -91,7 +91,7 @@ impl Campaigns {
                     state.role == RoleKind::Follower && state.leader.is_some_and(|it| it.0 as usize == message.peer);
                 let may_be_busy = self.snapshot_in == Some(state.epoch) || !core.has_applied_all();
                 if message.kind == MessageKind::TimeoutNow && is_of_epoch && is_of_leader && !may_be_busy {
-                    self.ordered_at.get_or_insert(step.running);
+                    self.ordered_at.get_or_insert((step.running, state.high_watermark));
                 }
             }
             MessageKind::VoteRequest => _ = self.candidate_heard_at.get_or_insert(step.clock),
@@ -146,7 +146,9 @@ impl Campaigns {
             (self.active_at, self.ordered_at) = (core.step.running, None);
             return None;
         }
-        if self.ordered_at.take_if(|at| core.ran_since(*at) > owed).is_some() {
+        // A commit that it shows only after the order may be that of a change of voters, which it had yet to apply.
+        self.ordered_at.take_if(|(_, high_watermark)| *high_watermark != state.high_watermark);
+        if self.ordered_at.take_if(|(at, _)| core.ran_since(*at) > owed).is_some() {
             return Some(Kind::OrderToCampaignIgnored { epoch: state.epoch, owed });
         }
         let (granted, granted_at) = self.granted;
@@ -214,7 +216,7 @@ mod tests {
     fn an_order_to_campaign_is_obeyed_at_once() {
         let ordered = || {
             let mut stage = following();
-            stage.see(1, ObservedEvent::AppliedUpTo { end: crate::ids::Offset(3), machine: 0 }).unwrap();
+            stage.see(1, ObservedEvent::AppliedUpTo { end: Offset(3), machine: 0 }).unwrap();
             stage.gets(1, 501, RaftMessage { kind: MessageKind::TimeoutNow, ..heartbeat(0) }).unwrap();
             stage
         };
