@@ -116,7 +116,8 @@ class Watchdog:
     """Ends the process if one message takes too much CPU time, and names the place of the loop."""
 
     def __init__(self, answer: Callable[[Json], Json]) -> None:
-        self.unwatched, self.samples = answer, []
+        self.unwatched = answer
+        self.samples: list[list[tuple[FrameType, int]]] = []
 
     def answer(self, message: Json) -> Json:
         self.samples = []

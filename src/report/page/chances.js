@@ -128,7 +128,8 @@ const Chances = (() => {
     })
     pen.fillStyle = Lanes.colours.text
     const sides = decisive.flatMap(({ before, after }) => [before, after]).filter(side => points.includes(side))
-    const row = (/** @type {(point: Chance) => string} */ words) => [...sides, ...points].map(point => [words(point), toX(points.indexOf(point))])
+    /** @param {(point: Chance) => string} words @returns {[string, number][]} */
+    const row = words => [...sides, ...points].map(point => [words(point), toX(points.indexOf(point))])
     write(pen, row(({ failed, runs }) => `${failed}/${runs}`), COUNTS)
     pen.fillStyle = Lanes.colours.dim
     write(pen, row(point => seconds(point.at_nanoseconds)), TIMES)
@@ -171,10 +172,12 @@ const Chances = (() => {
     const words = draws(event)
     words.prepend(Finding.jump(event.row, `step ${stepOf(event)} at ${Story.time(event.row)}`), ' ')
     item.append(words)
-    if (event.passing === null) item.append(element('p', '', 'No branch from there was found that passes.'))
-    for (const [name, key] of event.passing === null ? [] : [['run a branch that passes', 'replay'], ['compare the two runs', 'diff']]) {
+    const { passing } = event
+    if (passing === null) item.append(element('p', '', 'No branch from there was found that passes.'))
+    const commands = passing === null ? [] : [['run a branch that passes', passing.replay], ['compare the two runs', passing.diff]]
+    for (const [name, command] of commands) {
       const line = element('p', '', '')
-      line.append(element('span', '', name), element('code', '', event.passing[key]))
+      line.append(element('span', '', name), element('code', '', command))
       item.append(line)
     }
     return item
