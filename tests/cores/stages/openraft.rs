@@ -26,7 +26,7 @@ fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
 
 #[test]
 fn openraft_reports_its_findings() {
-    let findings = ["restarted_leader_skips_pre_vote", "learner_campaigns_after_transfer"];
+    let findings = ["restarted_leader_skips_pre_vote", "learner_campaigns_after_transfer", "new_voters_silence_leader"];
     seeds::all(findings.map(|finding| meets("openraft", finding)));
 }
 

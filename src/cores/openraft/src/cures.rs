@@ -1,10 +1,15 @@
 //! The workarounds for the findings in `known`. Each acts only where the cause of its finding is present, and reports that.
 
+use std::collections::BTreeSet;
+use std::time::Duration;
+
 use kit::files::{self, Target};
 use kit::{NodeId, Start, cures};
+use openraft::async_runtime::WatchReceiver;
+use openraft::{Instant, RaftMetrics};
 
 use crate::store::{LOG_FILE, SharedStore, Store};
-use crate::types::{Membership, Raft};
+use crate::types::{FIRST_ADDRESS, Membership, Raft, Types};
 
 pub const NO_LEADER_RESTORE: &str = "no_leader_restore";
 pub const SYNC_AFTER_SNAPSHOT: &str = "sync_after_snapshot";
@@ -12,8 +17,16 @@ pub const LARGE_CHANNELS: &str = "large_channels";
 pub const TRANSFER_TO_VOTERS: &str = "transfer_to_voters";
 pub const KEEP_LONE_LEADER: &str = "keep_lone_leader";
 pub const FOLLOW_MOVES: &str = "follow_moves";
-pub const ALL: [&str; 6] =
-    [NO_LEADER_RESTORE, SYNC_AFTER_SNAPSHOT, LARGE_CHANNELS, TRANSFER_TO_VOTERS, KEEP_LONE_LEADER, FOLLOW_MOVES];
+pub const HEAR_NEW_VOTERS: &str = "hear_new_voters";
+pub const ALL: [&str; 7] = [
+    NO_LEADER_RESTORE,
+    SYNC_AFTER_SNAPSHOT,
+    LARGE_CHANNELS,
+    TRANSFER_TO_VOTERS,
+    KEEP_LONE_LEADER,
+    FOLLOW_MOVES,
+    HEAR_NEW_VOTERS,
+];
 
 /// The value of `enable_leader_restore`.
 ///
@@ -76,6 +89,33 @@ pub fn skips_transfer(raft: &Raft) -> bool {
         cures::report(KEEP_LONE_LEADER, "lone_voter_stays_in_transfer", text);
     }
     is_alone
+}
+
+/// Calls the future voters as learners, if the leader would lose its lease only because they have never answered it.
+///
+/// Returns whether it has done so. It waits for their answers no longer than the lease lasts.
+pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Duration) -> bool {
+    let (leader, metrics) = (*raft.node_id(), raft.metrics().borrow_watched().clone());
+    let silence = |metrics: &RaftMetrics<Types>, voter: NodeId| match voter == leader {
+        true => Some(Duration::ZERO),
+        false => metrics.heartbeat.as_ref()?.get(&voter)?.as_ref().map(|answered| answered.elapsed()),
+    };
+    let unheard = Vec::from_iter(voters.iter().copied().filter(|voter| silence(&metrics, *voter).is_none()));
+    let heard = voters.iter().filter(|voter| silence(&metrics, **voter).is_some_and(|it| it < lease)).count();
+    let majority = voters.len() / 2 + 1;
+    if heard >= majority || heard + unheard.len() < majority {
+        return false;
+    }
+    let text = format!("node {leader} would fall silent before it has called its new voters");
+    cures::report(HEAR_NEW_VOTERS, "new_voters_silence_leader", text);
+    for voter in &unheard {
+        if metrics.membership_config.membership().get_node(voter).is_none() {
+            let _ = raft.add_learner(*voter, FIRST_ADDRESS, false).await;
+        }
+    }
+    let have_answered = |metrics: &RaftMetrics<Types>| unheard.iter().all(|voter| silence(metrics, *voter).is_some());
+    let _ = raft.wait(Some(lease)).metrics(have_answered, "answers of the new voters").await;
+    true
 }
 
 /// Reports a call that reaches a member only because the network looks up its address anew.

@@ -26,6 +26,7 @@ pub struct Node {
     pub raft: Raft,
     pub store: SharedStore,
     pub syncs_after_snapshot: bool,
+    hears_new_voters: bool,
     election_timeout: Duration,
     read_option: LinearizerOption,
     /// `None` if this node resigns only by a handover to its best successor.
@@ -73,6 +74,7 @@ impl Core for Node {
         let mut node = Self {
             id: start.node,
             syncs_after_snapshot: start.is_on(cures::SYNC_AFTER_SNAPSHOT),
+            hears_new_voters: start.is_on(cures::HEAR_NEW_VOTERS) && start.is_on("check_quorum"),
             raft,
             store,
             election_timeout,
@@ -116,7 +118,11 @@ impl Core for Node {
     }
 
     async fn change_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
-        self.change(&*self.changeable()?, voters).await
+        let mut from = self.changeable()?;
+        if self.hears_new_voters && cures::hear_new_voters(&self.raft, &voters, self.election_timeout).await {
+            from = self.changeable().or(Err(Failure::Unknown))?;
+        }
+        self.change(&from, voters).await
     }
 
     async fn add_member(&self, member: NodeId) -> Result<(), Failure> {
