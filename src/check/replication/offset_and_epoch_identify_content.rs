@@ -11,7 +11,7 @@
 use litemap::LiteMap;
 
 use crate::check::allowances::Allowance;
-use crate::check::event::Seen;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Evidence, Interests, Ledger, MarkLog, Violation};
@@ -36,6 +36,8 @@ struct Written {
     /// The incarnation that wrote it, if a later one may write another batch in its place: the node resumes its leadership, and
     /// no other node has had the batch.
     replaceable_after: Option<u32>,
+    /// Whether a second node has had it.
+    is_copied: bool,
 }
 
 impl OffsetAndEpochIdentifyContent {
@@ -47,11 +49,11 @@ impl OffsetAndEpochIdentifyContent {
         let is_lost = |known: &Written| known.by == by && known.replaceable_after.is_some_and(|it| it < incarnation);
         let Some(known) = self.known(seen.ledger, key).filter(|known| !is_lost(known)) else {
             let replaceable_after = seen.allows(Allowance::ResumedLeadership).then_some(incarnation);
-            self.written.insert(key, Written { mark, before, by, replaceable_after });
+            self.written.insert(key, Written { mark, before, by, replaceable_after, is_copied: false });
             return Ok(());
         };
-        if known.by != by && known.replaceable_after.is_some() {
-            self.written.insert(key, Written { replaceable_after: None, ..known });
+        if known.by != by && !known.is_copied {
+            self.written.insert(key, Written { replaceable_after: None, is_copied: true, ..known });
         }
         self.compared += 1;
         let ((offset, epoch), nodes) = (key, [known.by, by]);
@@ -87,6 +89,7 @@ impl OffsetAndEpochIdentifyContent {
                 before: before(committed, index),
                 by: self.settled_by[above - 1].1,
                 replaceable_after: None,
+                is_copied: true,
             })
         })
     }
@@ -122,11 +125,17 @@ impl BuiltIn for OffsetAndEpochIdentifyContent {
     };
 
     fn interests(&self) -> Interests {
-        Interests::LOG
+        Interests::LOG | Interests::STARTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
+        if matches!(seen.observation.what, ObservedEvent::Started { .. }) {
+            // A lone voter may write its epoch and its first entries with one sync. If a power loss takes both, it leads that
+            // epoch anew. Should the lost entries still reach another node, they are compared with the new ones.
+            let (node, epoch) = (seen.observation.node, mirror.election.epoch);
+            self.written.retain(|_, known| known.by != node || known.is_copied || known.mark.epoch <= epoch);
+        }
         let mut before = mirror.kept.checked_sub(1).map(|index| mirror.log[index]);
         for mark in mirror.added().copied() {
             // The first batch of a log that was trimmed has a predecessor that this node does not know.
@@ -193,6 +202,26 @@ mod tests {
         stage.step(0).unwrap();
         stage.node(0).write(&[BatchMark { crc: 9, ..mark(0, 1, 4) }]);
         assert!(stage.step(0).is_err());
+    }
+
+    #[test]
+    fn a_batch_is_forgotten_only_if_its_epoch_is_lost_with_it_and_no_other_node_had_it() {
+        let writes_anew = |durable_epoch: u32, nodes: usize| {
+            let mut stage = Stage::of(OffsetAndEpochIdentifyContent::default(), 3);
+            stage.node(0).persist(durable_epoch, None, Some(0));
+            for node in 0..nodes {
+                stage.node(node).write(&[mark(0, 1, 2)]);
+                stage.step(node)?;
+            }
+            stage.node(0).truncate(0);
+            stage.down(0)?;
+            stage.start(0)?;
+            stage.node(0).write(&[mark(0, 2, 2)]);
+            stage.step(0)
+        };
+        writes_anew(1, 1).unwrap();
+        assert!(writes_anew(2, 1).is_err());
+        assert!(writes_anew(1, 2).is_err());
     }
 
     #[test]
