@@ -24,6 +24,7 @@ pub(crate) mod operation;
 pub(crate) mod recorder;
 pub(crate) mod topics;
 pub(crate) mod value;
+pub(crate) mod workload;
 
 pub use model::Model;
 pub use operation::{Completion, Invocation, Operation, Outcome};

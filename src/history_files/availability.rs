@@ -9,6 +9,7 @@ use crate::history::format::kafka::KafkaFile;
 use crate::history::format::nemesis::{self, FaultSpan};
 use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
 use crate::history::topics::recorded::{KafkaOperation, Step};
+use crate::history::workload::recorded::{Recorded, RecordedOperation};
 use crate::history::{Operation, Outcome, topics};
 use crate::history_files::files::CheckedFile;
 use crate::report;
@@ -28,10 +29,14 @@ pub(crate) struct Timed<'f> {
 impl Timed<'_> {
     /// `None` if the history has no times, or is too short to have an outage.
     pub fn of(file: &CheckedFile) -> Option<Timed<'_>> {
-        let attempts = file.kafka.as_ref().map_or_else(|| of_subject(file), of_kafka)?;
+        let attempts = match (&file.kafka, &file.workload) {
+            (Some(kafka), _) => of_kafka(kafka),
+            (_, Some(workload)) => of_workload(&workload.history),
+            _ => of_subject(file),
+        }?;
         let begin = attempts.iter().map(|attempt| attempt.begin).min()?;
         let end = attempts.iter().map(|attempt| attempt.begin.max(attempt.end.unwrap_or(begin))).max()?;
-        let faults = nemesis::spans(file.kafka.as_ref().map_or(&file.unchecked.faults, |kafka| &kafka.faults));
+        let faults = nemesis::spans(file.faults());
         (end.since(begin) > THRESHOLD).then(|| Timed { load: Load::of_history(attempts), faults, begin, end })
     }
 
@@ -94,13 +99,27 @@ fn of_kafka(file: &KafkaFile) -> Option<Vec<Attempt>> {
         begin: Instant(file.stamp(operation.invoked)),
         end: operation.completed.map(|moment| Instant(file.stamp(moment))),
         is_write: operation.steps.iter().any(|step| matches!(step, Step::Send { .. })),
-        ending: match operation.outcome {
-            topics::Ending::Ok => Ending::Succeeded,
-            topics::Ending::Failed => Ending::Failed,
-            topics::Ending::Unknown => Ending::Open,
-        },
+        ending: ending_of(operation.outcome),
     };
     (file.clock == Clock::Nanoseconds).then(|| file.history.operations.iter().map(attempt).collect())
+}
+
+fn of_workload(history: &Recorded) -> Option<Vec<Attempt>> {
+    let attempt = |operation: &RecordedOperation| Attempt {
+        begin: Instant(history.stamp(operation.invoked)),
+        end: operation.completed.map(|moment| Instant(history.stamp(moment))),
+        is_write: !matches!(history.f(operation), "read" | "get"),
+        ending: ending_of(operation.outcome),
+    };
+    (history.clock == Clock::Nanoseconds).then(|| history.operations.iter().map(attempt).collect())
+}
+
+fn ending_of(outcome: topics::Ending) -> Ending {
+    match outcome {
+        topics::Ending::Ok => Ending::Succeeded,
+        topics::Ending::Failed => Ending::Failed,
+        topics::Ending::Unknown => Ending::Open,
+    }
 }
 
 fn point(attempt: &Attempt) -> Point {

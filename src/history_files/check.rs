@@ -11,15 +11,17 @@ use crate::check::Details;
 use crate::history::engine::{Exhausted, finished, log};
 use crate::history::explain::told;
 use crate::history::format::meanings::Reading;
-use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
+use crate::history::format::{
+    Allowance, Dialect, Format, Hints, ParseError, ParseErrorKind, Subject, format_of, import_with_refusals,
+};
 use crate::history::objects::ObjectHistory;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
 use crate::history_files::conflict::{CoreOperation, of_log};
 use crate::history_files::decisions::Goal;
-use crate::history_files::files::CheckedFile;
+use crate::history_files::files::{CheckedFile, Choices};
 use crate::history_files::keys::{KeyVerdicts, ViolatedKey};
 use crate::history_files::reading::{LoadError, Loaded, Watch, load};
-use crate::history_files::{ambiguity, objects};
+use crate::history_files::{ambiguity, objects, workload};
 use crate::os::usage::{cpu_time, peak_rss_bytes};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
@@ -187,7 +189,8 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let read = read_and_decide(bytes, Purpose::Verdict, options, &[], &watch, hear).map_err(Unreadable::Parse)?;
+    let read = read_and_decide(bytes, Purpose::Verdict, options, &Choices::default(), &watch, hear)
+        .map_err(Unreadable::Parse)?;
     Ok(read.checked.measured(&watch, cpu))
 }
 
@@ -195,8 +198,8 @@ pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Syn
 /// explanation. The bytes were written from `run`. A conflict has the indexes in `run`, also if the subject's log lacks them.
 pub(crate) fn check_run(bytes: &[u8], run: &[Operation], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let read =
-        read_and_decide(bytes, Purpose::Run(run), options, &[], &watch, &|_, _| ()).map_err(Unreadable::Parse)?;
+    let read = read_and_decide(bytes, Purpose::Run(run), options, &Choices::default(), &watch, &|_, _| ())
+        .map_err(Unreadable::Parse)?;
     Ok(read.checked.measured(&watch, cpu))
 }
 
@@ -209,7 +212,8 @@ pub fn check_file(
 ) -> Result<(Subject, Checked), Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
     let loaded = load(file, options.bytes_max, &watch).map_err(Unreadable::Load)?;
-    let CheckedFile { subject, checked, .. } = decide_loaded(loaded, Purpose::Verdict, options, &[], &watch, hear)?;
+    let CheckedFile { subject, checked, .. } =
+        decide_loaded(loaded, Purpose::Verdict, options, &Choices::default(), &watch, hear)?;
     Ok((subject, checked.measured(&watch, cpu)))
 }
 
@@ -229,13 +233,13 @@ pub(super) fn decide_loaded(
     loaded: Loaded,
     purpose: Purpose<'_>,
     options: &Options,
-    refusals: &[String],
+    choices: &Choices,
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<CheckedFile, Unreadable> {
     match loaded {
         Loaded::Whole(bytes) => {
-            read_and_decide(bytes, purpose, options, refusals, watch, hear).map_err(Unreadable::Parse)
+            read_and_decide(bytes, purpose, options, choices, watch, hear).map_err(Unreadable::Parse)
         }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
@@ -251,11 +255,18 @@ fn read_and_decide(
     bytes: impl AsRef<[u8]>,
     purpose: Purpose<'_>,
     options: &Options,
-    refusals: &[String],
+    choices: &Choices,
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<CheckedFile, ParseError> {
-    let strict = read(bytes.as_ref(), Reading::Strict, options, refusals, watch)?;
+    // A weaker promise is recognised only in a history that no model reads.
+    let may_recognise = matches!(purpose, Purpose::EveryKey) && options.hints.model.is_none();
+    let strict = match read(bytes.as_ref(), Reading::Strict, options, choices, watch) {
+        Err(error) if may_recognise && matches!(error.wrong, ParseErrorKind::OtherPromise { .. }) => {
+            return workload::read_and_decide(bytes.as_ref(), options, choices, watch)?.ok_or(error);
+        }
+        strict => strict?,
+    };
     if strict.unchecked.ambiguous.is_empty() {
         // Searches may need the memory of the text.
         drop(bytes);
@@ -269,7 +280,7 @@ fn read_and_decide(
         return Ok(strict);
     }
     let unless_violated = ambiguity::verdict(strict);
-    let lenient = read(bytes.as_ref(), Reading::Lenient, options, refusals, watch)?;
+    let lenient = read(bytes.as_ref(), Reading::Lenient, options, choices, watch)?;
     drop(bytes);
     let mut lenient = decide(lenient, purpose, options, watch, hear);
     if lenient.checked.verdict == Verdict::Linearizable {
@@ -283,20 +294,21 @@ fn read(
     bytes: &[u8],
     reading: Reading,
     options: &Options,
-    refusals: &[String],
+    choices: &Choices,
     watch: &Watch<'_>,
 ) -> Result<CheckedFile, ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
-    let (imported, unchecked) = match import_with_refusals(bytes, &options.hints, refusals, reading, &allowance) {
-        Ok(imported) => imported,
-        Err(error) => {
-            let why = error.exhausted().ok_or(error.clone())?;
-            let reached = format!("at line {}", error.line);
-            let format = options.hints.format.or_else(|| format_of(bytes));
-            return Ok(Checked::unread(format, why, &reached).into());
-        }
-    };
+    let (imported, unchecked) =
+        match import_with_refusals(bytes, &options.hints, &choices.refusals, reading, &allowance) {
+            Ok(imported) => imported,
+            Err(error) => {
+                let why = error.exhausted().ok_or(error.clone())?;
+                let reached = format!("at line {}", error.line);
+                let format = options.hints.format.or_else(|| format_of(bytes));
+                return Ok(Checked::unread(format, why, &reached).into());
+            }
+        };
     let checked = Checked {
         models: imported.models(),
         dialect: imported.dialect.clone(),
@@ -487,7 +499,8 @@ mod tests {
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
         let CheckedFile { subject, checked, .. } =
-            read_and_decide(text.as_bytes(), Purpose::Verdict, &options, &[], &watch, &|_, _| ()).expect("a history");
+            read_and_decide(text.as_bytes(), Purpose::Verdict, &options, &Choices::default(), &watch, &|_, _| ())
+                .expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),
             other => panic!("{other:?}"),

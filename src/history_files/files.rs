@@ -4,15 +4,19 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
 use crate::history::format::kafka::KafkaFile;
+use crate::history::format::nemesis::Fault;
 use crate::history::format::{ParseError, ParseErrorKind, Subject, Unchecked};
 use crate::history::objects::Clock;
+use crate::history::workload::Promise;
+use crate::history::workload::judgement::Finding;
 use crate::history_files::check::{Checked, Options, Purpose, Unreadable, decide_loaded};
 use crate::history_files::keys::KeyVerdicts;
 use crate::history_files::reading::{Loaded, Watch, load};
+use crate::history_files::workload::{self, JudgedWorkload};
 use crate::history_files::{folders, initial_value, kafka, unread};
 use crate::os::usage::cpu_time;
 
-/// A file with its verdict. It has operations either in `subject` or in `kafka`.
+/// A file with its verdict. It has operations either in `subject`, in `kafka` or in `workload`.
 #[derive(Debug)]
 pub(crate) struct CheckedFile {
     pub checked: Checked,
@@ -21,7 +25,18 @@ pub(crate) struct CheckedFile {
     pub kept_bytes: u64,
     pub unchecked: Unchecked,
     pub kafka: Option<KafkaFile>,
+    pub workload: Option<JudgedWorkload>,
     pub keys: KeyVerdicts,
+}
+
+/// The choices of the command line that are not among the library's [`Options`].
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Choices {
+    /// Further errors by which a failed compare-and-set says that it found another value.
+    pub refusals: Vec<String>,
+    pub promise: Option<Promise>,
+    /// The command that is the user's model.
+    pub model_command: Option<String>,
 }
 
 impl From<Checked> for CheckedFile {
@@ -33,6 +48,7 @@ impl From<Checked> for CheckedFile {
             kept_bytes: 0,
             unchecked: Unchecked::default(),
             kafka: None,
+            workload: None,
             keys: KeyVerdicts::default(),
         }
     }
@@ -41,7 +57,32 @@ impl From<Checked> for CheckedFile {
 impl CheckedFile {
     /// The model, in a word.
     pub fn model(&self) -> String {
-        if self.kafka.is_some() { kafka::MODEL.to_owned() } else { self.checked.model() }
+        match (&self.kafka, &self.workload) {
+            (Some(_), _) => kafka::MODEL.to_owned(),
+            (_, Some(workload)) => workload.model().to_owned(),
+            _ => self.checked.model(),
+        }
+    }
+
+    /// The promise that was checked, unless it is linearizability.
+    pub fn promise(&self) -> Option<Promise> {
+        self.workload.as_ref()?.promise
+    }
+
+    /// The anomalies of a workload beside that of the verdict.
+    pub fn further_findings(&self) -> &[Finding] {
+        self.workload.as_ref().and_then(|workload| workload.judgement.findings.get(1..)).unwrap_or_default()
+    }
+
+    /// The sentences about the keys, or about the promise.
+    pub fn remarks(&self) -> Vec<String> {
+        self.workload.as_ref().map_or_else(|| self.keys.sentences(), JudgedWorkload::remarks)
+    }
+
+    /// The events of the nemesis.
+    pub fn faults(&self) -> &[Fault] {
+        let of_workload = self.workload.as_ref().map(|workload| &workload.history.faults);
+        self.kafka.as_ref().map(|kafka| &kafka.faults).or(of_workload).unwrap_or(&self.unchecked.faults)
     }
 
     /// The notes, except for the anomalies of a Kafka workload that are listed with their keys.
@@ -57,22 +98,21 @@ impl CheckedFile {
         match (&self.kafka, &self.subject.objects) {
             (Some(file), _) => file.clock,
             (_, Some(history)) if self.subject.log_model.is_none() => history.clock,
-            _ => Clock::Nanoseconds,
+            _ => self.workload.as_ref().map_or(Clock::Nanoseconds, |workload| workload.history.clock),
         }
     }
 }
 
-/// Reads and checks a file, or the history in a folder, until a signal comes. Also returns the file that was read. `refusals` are
-/// further errors by which a failed compare-and-set says that it found another value.
+/// Reads and checks a file, or the history in a folder, until a signal comes. Also returns the file that was read.
 pub(crate) fn check(
     path: &Path,
     options: &Options,
-    refusals: &[String],
+    choices: &Choices,
     interrupted: &AtomicBool,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> (PathBuf, Result<CheckedFile, Unreadable>) {
     let checked = |file: PathBuf| {
-        let read = check_file(&file, options, refusals, interrupted, hear);
+        let read = check_file(&file, options, choices, interrupted, hear);
         (file, read)
     };
     if path.as_os_str() == "-" || !path.is_dir() {
@@ -89,19 +129,23 @@ pub(crate) fn check(
 fn check_file(
     file: &Path,
     options: &Options,
-    refusals: &[String],
+    choices: &Choices,
     interrupted: &AtomicBool,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<CheckedFile, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, Some(interrupted)), cpu_time());
     let loaded = load(file, options.bytes_max, &watch).map_err(Unreadable::Load)?;
-    if let Loaded::Whole(bytes) = &loaded
-        && let Some(decided) = kafka::read_and_decide(bytes, options, &watch)
-    {
+    let is_chosen = choices.promise.is_some() || choices.model_command.is_some();
+    let decided = match &loaded {
+        Loaded::Whole(bytes) if is_chosen => workload::read_and_decide(bytes, options, choices, &watch).transpose(),
+        Loaded::Whole(bytes) => kafka::read_and_decide(bytes, options, &watch),
+        Loaded::Part { .. } => None,
+    };
+    if let Some(decided) = decided {
         let read = decided.map_err(Unreadable::Parse)?;
         return Ok(CheckedFile { checked: read.checked.measured(&watch, cpu), ..read });
     }
-    let read = decide_loaded(loaded, Purpose::EveryKey, options, refusals, &watch, hear)?;
+    let read = decide_loaded(loaded, Purpose::EveryKey, options, choices, &watch, hear)?;
     let mut checked = read.checked.measured(&watch, cpu);
     let hint = initial_value::hint(&read.subject, &checked, &options.hints);
     checked.notes.extend(hint);

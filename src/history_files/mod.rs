@@ -12,6 +12,8 @@ mod kafka;
 pub(crate) mod keys;
 mod objects;
 mod order;
+mod own_model;
 pub(crate) mod page;
 pub(crate) mod reading;
 mod unread;
+pub(crate) mod workload;

@@ -42,7 +42,7 @@ struct Excerpt<'f> {
 
 /// The page. A signal ends the search for its orders.
 pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interrupted: &AtomicBool) -> String {
-    let CheckedFile { checked, subject, kafka, keys, unchecked, .. } = file;
+    let CheckedFile { checked, subject, kafka, workload, keys, .. } = file;
     let (verdict, message, core, orders) = match &checked.verdict {
         Verdict::Linearizable if checked.answers == 0 => ("nothing_to_check", None, &[][..], &[][..]),
         Verdict::Linearizable => ("passed", None, &[][..], &[][..]),
@@ -51,13 +51,12 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
         }
         Verdict::Undecided { why } => ("undecided", Some(why.clone()), &[][..], &[][..]),
     };
-    let faults = kafka.as_ref().map_or(&unchecked.faults, |kafka| &kafka.faults);
     let (availability, plots) = Timed::of(file).map(|timed| (timed.measure(), timed.plots())).unzip();
-    let listing = kafka.as_ref().map_or_else(|| Listing::of(subject), Listing::of_kafka);
+    let listing = listing_of(file);
     let excerpt = Excerpt::new(file, &listing, core, options.bytes_max);
     let mut notes = Vec::from_iter(excerpt.note(listing.len()));
     notes.extend(file.notes().map(ToString::to_string));
-    let is_ordered = kafka.is_none() && matches!(verdict, "passed" | "violated");
+    let is_ordered = kafka.is_none() && workload.is_none() && matches!(verdict, "passed" | "violated");
     let mut steps = if is_ordered { excerpt.steps(core, options, interrupted) } else { Steps::default() };
     if steps.missing > 0 && verdict == "passed" {
         notes.push("No order is drawn: the search for it reached a limit.".to_owned());
@@ -73,13 +72,14 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     let prefix = prefix.map(|stop| (stop.sentence.clone(), stop.last_steps.clone()));
     let Heading { name, replay } = heading;
     let (facts, orders) = (facts(file, interrupted), orders.to_vec());
-    let judged = Judged { name, subject, verdict, message, orders, prefix, facts, notes, replay };
+    let judged =
+        Judged { name, subject, promise: file.promise(), verdict, message, orders, prefix, facts, notes, replay };
     let long_answer = |(number, &index): (usize, &usize)| Some((number, listing.long_answer(index)?));
     let rest = Report {
-        faults: excerpt.faults(&listing, faults),
+        faults: excerpt.faults(&listing, file.faults()),
         availability,
         plots: plots.map(|plots| plots.listing_only(excerpt.times(&listing))),
-        leads: keys.sentences().iter().map(|sentence| (capitalized(sentence), None)).collect(),
+        leads: file.remarks().iter().map(|sentence| (capitalized(sentence), None)).collect(),
         keys: excerpt.marks(&listing),
         answers: excerpt.indexes.iter().enumerate().filter_map(long_answer).collect(),
         ..Report::default()
@@ -90,8 +90,19 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     history_page::page(judged, &listing, listed, rest.with_steps(steps))
 }
 
+fn listing_of(file: &CheckedFile) -> Listing<'_> {
+    match (&file.kafka, &file.workload) {
+        (Some(kafka), _) => Listing::of_kafka(kafka),
+        (_, Some(workload)) => Listing::of_workload(&workload.history),
+        _ => Listing::of(&file.subject),
+    }
+}
+
 fn facts(file: &CheckedFile, interrupted: &AtomicBool) -> Vec<(String, String)> {
-    let mut facts = vec![("model", file.model()), ("format", file.checked.format().to_owned())];
+    let mut facts = vec![
+        (if file.promise().is_some() { "promise" } else { "model" }, file.model()),
+        ("format", file.checked.format().to_owned()),
+    ];
     facts.extend(file.checked.dialect.as_ref().map(|dialect| ("read as", dialect.to_string())));
     facts.extend(interrupted.load(Ordering::Relaxed).then(|| ("partial", PARTIAL.to_owned())));
     facts.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
@@ -106,6 +117,7 @@ impl<'f> Excerpt<'f> {
         let mut excerpt = Excerpt { file, indexes: Vec::new(), range: range.clone(), failed: Vec::new() };
         let named = conflicts().flat_map(|conflict| &conflict.core).chain(core);
         let mut others = BTreeSet::from_iter(named.filter_map(|operation| operation.index));
+        others.extend(file.further_findings().iter().flat_map(|finding| &finding.operations));
         for conflict in conflicts() {
             for &(place, failed) in &conflict.failed {
                 others.extend(excerpt.index_in_log(&failed));
@@ -163,8 +175,10 @@ impl<'f> Excerpt<'f> {
         {
             listing::join_key(&mut all, &further(conflict).1);
         }
+        let findings = self.file.further_findings().iter();
+        let of_workload = findings.map(|finding| (capitalized(&finding.message), numbers(&finding.operations)));
         KeyMarks {
-            further: keys.further().map(further).collect(),
+            further: keys.further().map(further).chain(of_workload).collect(),
             violated: keys.violated.iter().flat_map(|violated| numbers(&violated.key.operations)).collect(),
             undecided: keys.undecided.iter().flat_map(|(key, _)| numbers(&key.operations)).collect(),
             all,

@@ -3,17 +3,20 @@
 use crate::history::explain::headline::capitalized;
 use crate::history::format::Subject;
 use crate::history::objects::{Dropped, ObjectHistory};
+use crate::history::workload::Promise;
 use crate::report::listing::Listing;
 use crate::report::{Finding, Operation, Prefix, Report, html};
 use crate::text::plain::counted;
 
 /// The verdict on a history.
 #[derive(Clone, Debug)]
-pub struct Judged<'a> {
+pub(crate) struct Judged<'a> {
     /// The file.
     pub name: String,
     /// The operations.
     pub subject: &'a Subject,
+    /// The promise that was checked, unless it is linearizability.
+    pub promise: Option<Promise>,
     /// `passed`, `violated`, `undecided` or `nothing_to_check`.
     pub verdict: &'static str,
     /// The conflict, or the reason why the history is undecided.
@@ -61,6 +64,9 @@ pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, re
 
 fn sentence(judged: &Judged<'_>, listing: &Listing<'_>) -> String {
     let operations = listing.len();
+    if let Some(promise) = judged.promise.filter(|_| judged.verdict == "passed") {
+        return format!("The promise {} is kept in {}.", promise.name(), counted(operations, "operation"));
+    }
     match (&judged.message, judged.verdict) {
         (Some(message), "undecided") => format!("It is not decided: {message}."),
         (Some(message), _) => format!("{}.", capitalized(message)),
@@ -104,6 +110,7 @@ mod tests {
         let judged = Judged {
             name: "stale.edn".into(),
             subject: &imported.subject,
+            promise: None,
             verdict,
             message: message.map(str::to_owned),
             orders: vec!["it holds 2".into()],

@@ -10,6 +10,7 @@ use crate::history::format::Subject;
 use crate::history::format::kafka::KafkaFile;
 use crate::history::name::NIL;
 use crate::history::objects::{Clock, Failed, OPEN, ObjectHistory};
+use crate::history::workload::recorded::Recorded;
 use crate::history::{self, topics};
 use crate::report::{Ending, Operation, finding};
 use crate::time::Instant;
@@ -27,6 +28,7 @@ enum Source<'a> {
     Objects(&'a ObjectHistory),
     Log(&'a [history::Operation]),
     Kafka(&'a KafkaFile),
+    Workload(&'a Recorded),
 }
 
 /// The name of each key, and its operations by their numbers on the page.
@@ -52,6 +54,15 @@ impl<'a> Listing<'a> {
         Listing::new(Source::Kafka(file), stamps.into())
     }
 
+    /// The operations of a history that is checked against a promise, or against a model of the user.
+    pub fn of_workload(history: &'a Recorded) -> Listing<'a> {
+        let mut stamps = vec![0; history.events];
+        for moment in history.operations.iter().flat_map(|it| [Some(it.invoked), it.completed]).flatten() {
+            stamps[moment.event as usize] = history.stamp(moment);
+        }
+        Listing::new(Source::Workload(history), stamps.into())
+    }
+
     fn new(source: Source<'a>, stamps: Cow<'a, [u64]>) -> Listing<'a> {
         let mut latest = 0;
         let times = Vec::from_iter(stamps.iter().map(|&stamp| {
@@ -67,6 +78,7 @@ impl<'a> Listing<'a> {
             Source::Objects(history) => history.entries.len(),
             Source::Log(log) => log.len(),
             Source::Kafka(file) => file.history.operations.len(),
+            Source::Workload(history) => history.operations.len(),
         }
     }
 
@@ -81,6 +93,7 @@ impl<'a> Listing<'a> {
             Source::Objects(history) => history.clock,
             Source::Log(_) => Clock::Nanoseconds,
             Source::Kafka(file) => file.clock,
+            Source::Workload(history) => history.clock,
         }
     }
 
@@ -100,14 +113,16 @@ impl<'a> Listing<'a> {
             }
             Source::Kafka(KafkaFile { history, .. }) => {
                 let operation = &history.operations[index];
-                let ending = match operation.outcome {
-                    topics::Ending::Ok => Ending::Done,
-                    topics::Ending::Failed => Ending::Failed,
-                    topics::Ending::Unknown => Ending::Open,
-                };
                 let what = format!("{} {}", operation.f, history.words(operation)).trim_end().to_owned();
                 let places = (operation.invoked.event, operation.completed.map_or(OPEN, |moment| moment.event));
-                (operation.process, what, ending, places)
+                (operation.process, what, ending_of(operation.outcome), places)
+            }
+            Source::Workload(history) => {
+                let operation = &history.operations[index];
+                let words = history.words(operation);
+                let what = format!("{} {}", history.f(operation), abridged(&words).unwrap_or(words));
+                let places = (operation.invoked.event, operation.completed.map_or(OPEN, |moment| moment.event));
+                (operation.process, what.trim_end().to_owned(), ending_of(operation.outcome), places)
             }
         };
         let time = |place: u32| Instant(self.times.get(place as usize).copied().unwrap_or(place.into()));
@@ -137,6 +152,9 @@ impl<'a> Listing<'a> {
             Source::Objects(history) => labels::long_answer(history, &history.entries[index]),
             Source::Log(log) => labels::long_answer_of_log(&log[index]),
             Source::Kafka(_) => None,
+            Source::Workload(history) => {
+                Some(history.words(&history.operations[index])).filter(|words| abridged(words).is_some())
+            }
         }
     }
 
@@ -145,7 +163,7 @@ impl<'a> Listing<'a> {
         match self.source {
             Source::Objects(history) => labels::long_answer(history, &history.entries[index]).is_some(),
             Source::Log(log) => matches!(log[index].ask, history::Invocation::Read { .. }),
-            Source::Kafka(_) => false,
+            Source::Kafka(_) | Source::Workload(_) => false,
         }
     }
 
@@ -168,10 +186,24 @@ impl<'a> Listing<'a> {
                     (history.keys.text(key).to_owned(), indexes.into_iter().filter_map(number).collect())
                 }))
             }
+            Source::Workload(_) => Vec::new(),
         };
         keys.retain(|(_, operations)| !operations.is_empty());
         keys
     }
+}
+
+fn ending_of(outcome: topics::Ending) -> Ending {
+    match outcome {
+        topics::Ending::Ok => Ending::Done,
+        topics::Ending::Failed => Ending::Failed,
+        topics::Ending::Unknown => Ending::Open,
+    }
+}
+
+/// The beginning of words that are too long for a bar.
+fn abridged(words: &str) -> Option<String> {
+    words.char_indices().nth(LABEL_CHARACTERS_MAX).map(|(end, _)| format!("{}…", &words[..end]))
 }
 
 /// The keys of a run, from the number and the key of each operation. Those without a key are on the log.
@@ -190,3 +222,5 @@ pub(crate) fn join_key(keys: &mut Keys, conflict: &[usize]) {
         operations.extend(missing);
     }
 }
+
+const LABEL_CHARACTERS_MAX: usize = 80;

@@ -1,4 +1,4 @@
-//! `kraftbed check HISTORY…`: are recorded histories linearizable, or free of Kafka's anomalies?
+//! `kraftbed check HISTORY…`: are recorded histories linearizable, or do they keep another promise?
 #![expect(clippy::disallowed_types, reason = "how long it takes is told")]
 
 use std::error::Error;
@@ -15,6 +15,7 @@ use crate::history::format::{ParseError, ParseErrorKind};
 use crate::history_files::availability::Timed;
 use crate::history_files::check::{Checked, Unreadable, Verdict, verdict_of};
 use crate::history_files::files::CheckedFile;
+use crate::history_files::workload::JudgedWorkload;
 use crate::os::usage::peak_rss_bytes;
 use crate::outcome::Exit;
 use crate::progress::Task;
@@ -46,8 +47,8 @@ struct Total {
     undecided: u64,
     /// The linearizable ones that have no answer that could be checked.
     empty: u64,
-    /// Those of Jepsen's Kafka workload, whatever their verdict.
-    of_kafka: u64,
+    /// Those that are checked for anomalies and not for linearizability, whatever their verdict.
+    of_other_promises: u64,
     operations: u64,
     cpu: Duration,
     /// The files that cannot be read, each with the reason.
@@ -107,8 +108,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 }
 
 impl Total {
-    fn count(&mut self, CheckedFile { checked, kafka, .. }: &CheckedFile) {
-        self.of_kafka += u64::from(kafka.is_some());
+    fn count(&mut self, file @ CheckedFile { checked, kafka, .. }: &CheckedFile) {
+        self.of_other_promises += u64::from(kafka.is_some() || file.promise().is_some());
         match checked.verdict {
             Verdict::Linearizable => self.linearizable += 1,
             Verdict::NotLinearizable { .. } => self.not_linearizable += 1,
@@ -174,7 +175,7 @@ impl Total {
             (None, _) => String::new(),
             (Some(_), unread) => format!("; interrupted, {unread} not read"),
         };
-        let (good, bad) = match self.of_kafka {
+        let (good, bad) = match self.of_other_promises {
             0 => ("linearizable", "not linearizable"),
             _ => ("without anomalies", "with anomalies"),
         };
@@ -201,17 +202,7 @@ fn is_empty(checked: &Checked) -> bool {
 
 /// One line for a history, and what conflicts below it.
 fn text_of(name: &str, file: &CheckedFile) -> String {
-    let (checked, is_of_kafka) = (&file.checked, file.kafka.is_some());
-    let verdict = match &checked.verdict {
-        Verdict::Linearizable if is_empty(checked) => "nothing to check".to_owned(),
-        Verdict::Linearizable if is_of_kafka => "no anomaly".to_owned(),
-        Verdict::Linearizable => "linearizable".to_owned(),
-        Verdict::NotLinearizable { .. } if is_of_kafka => {
-            checked.details.iter().map(|details| details.kind.replace('_', " ").to_uppercase()).collect()
-        }
-        Verdict::NotLinearizable { .. } => "NOT linearizable".to_owned(),
-        Verdict::Undecided { why } => format!("UNDECIDED: {why}"),
-    };
+    let (checked, verdict) = (&file.checked, verdict_words(file));
     let (model, operations) = (file.model(), counted(checked.operations, "operation", "operations"));
     let dialect = checked.dialect.as_ref().map_or(String::new(), |dialect| format!(" {dialect}"));
     let took = checked.took.as_secs_f64() * 1000.0;
@@ -225,11 +216,31 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     if let Verdict::NotLinearizable { message, core, orders } = &checked.verdict {
         text += &format!("\n  {}\n{}", plain::line(message), evidence::of_core(core, orders, file.clock()));
     }
-    let further = file.keys.further().take(FURTHER_MAX).map(|conflict| format!("also {}", conflict.message));
-    text.extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
+    let first_finding = file.workload.iter().flat_map(|workload| workload.judgement.findings.first());
+    let edges = first_finding.flat_map(|finding| &finding.cycle).map(|edge| edge.sentence.clone());
+    let of_keys = file.keys.further().take(FURTHER_MAX).map(|conflict| &conflict.message);
+    let further = of_keys.chain(file.further_findings().iter().map(|finding| &finding.message));
+    let lines = edges.chain(further.map(|message| format!("also {message}"))).chain(file.remarks());
+    text.extend(lines.map(|line| format!("\n  {}", plain::line(line))));
     text.extend(Timed::of(file).iter().flat_map(|timed| timed.measure().lines()).map(|line| format!("\n  {line}")));
     text.extend(notes);
     text
+}
+
+fn verdict_words(file: &CheckedFile) -> String {
+    let (checked, is_of_kafka) = (&file.checked, file.kafka.is_some());
+    match (&checked.verdict, file.promise()) {
+        (Verdict::Undecided { why }, _) => format!("UNDECIDED: {why}"),
+        (Verdict::Linearizable, _) if is_empty(checked) => "nothing to check".to_owned(),
+        (Verdict::Linearizable, Some(_)) => "promise kept".to_owned(),
+        (Verdict::Linearizable, None) if is_of_kafka => "no anomaly".to_owned(),
+        (Verdict::Linearizable, None) => "linearizable".to_owned(),
+        (Verdict::NotLinearizable { .. }, Some(_)) => "promise BROKEN".to_owned(),
+        (Verdict::NotLinearizable { .. }, None) if is_of_kafka => {
+            checked.details.iter().map(|details| details.kind.replace('_', " ").to_uppercase()).collect()
+        }
+        (Verdict::NotLinearizable { .. }, None) => "NOT linearizable".to_owned(),
+    }
 }
 
 fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
@@ -243,7 +254,8 @@ fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
         ..verdict_of(checked)
     };
     let availability = Timed::of(read).map(|timed| timed.measure());
-    CheckedHistory { verdict, keys: read.keys.written(), measured: MeasuredKey { availability } }
+    let promise = read.workload.as_ref().map(JudgedWorkload::written);
+    CheckedHistory { verdict, keys: read.keys.written(), promise, measured: MeasuredKey { availability } }
 }
 
 const AFTER_HELP: &str = "\
@@ -256,8 +268,11 @@ Every key is checked. One violation is explained in full, and the other violated
 counted; with --output-format json, all are named. After a violation, keys that need a long search get 10 s more, or
 the rest of --time-limit.
 
-A history of Jepsen's or Maelstrom's Kafka workload is checked for anomalies, such as a lost record. For exit codes
-and in JSON, one without an anomaly counts as linearizable.
+A history that no model reads is checked against the promise of its workload, or that of --promise. For transactions,
+that is strict-serializable, or else serializable, snapshot-isolation, read-committed or read-uncommitted. The other
+promises are eventual-set, counter, eventual-counter, unique-ids, drained-queue and bank-total. A history of Jepsen's
+or Maelstrom's Kafka workload is checked for anomalies, such as a lost record. For exit codes and in JSON, a history
+without an anomaly counts as linearizable.
 
 A history in which no read was answered has nothing to check. The command then does not pass.
 With --output-format json, the verdict on such a history is linearizable, and it counts both as that and as

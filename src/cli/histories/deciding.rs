@@ -8,8 +8,9 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::simulate::show;
 use crate::history::Model;
 use crate::history::format::{FailedCas, Format, Hints, NilRead, Order, is_value};
+use crate::history::workload::Promise;
 use crate::history_files::check::{Options, Unreadable};
-use crate::history_files::files::{self, CheckedFile};
+use crate::history_files::files::{self, CheckedFile, Choices};
 use crate::progress::Task;
 use crate::text::plain;
 
@@ -19,10 +20,16 @@ pub struct Flags {
     /// The model of the histories, where the file leaves it open.
     #[arg(long, value_parser = parse_model, value_name = MODELS)]
     model: Option<Model>,
+    /// The promise to check in place of linearizability. [default: that of the workload, if no model reads the history]
+    #[arg(long, value_parser = parse_promise, value_name = "PROMISE", conflicts_with = "model")]
+    promise: Option<Promise>,
+    /// A command that is the model: it answers for one state and one operation.
+    #[arg(long, value_name = "COMMAND", conflicts_with_all = ["model", "promise"])]
+    model_command: Option<String>,
     /// The format of the files, if it is not recognised.
     #[arg(long = "input-format", visible_alias = "format", value_parser = parse_format, value_name = FORMATS)]
     format: Option<Format>,
-    /// The initial value of a register, as the history would write it: 0, "a", [1 2]. [default: nil]
+    /// The initial value of a register or a counter, or a bank's total, as the history would write it: 0, "a", [1 2]. [default: nil]
     #[arg(long, value_parser = parse_value, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
     /// The meaning of a failed compare-and-set: it did not happen, or it found another value.
@@ -68,6 +75,8 @@ impl Flags {
         });
         let said = [
             ("--model", self.model.map(Model::name)),
+            ("--promise", self.promise.map(Promise::name)),
+            ("--model-command", self.model_command.as_deref()),
             ("--input-format", self.format.map(Format::name)),
             ("--initial", self.initial.as_deref()),
             ("--failed-cas", failed_cas),
@@ -90,7 +99,12 @@ impl Flags {
     ) -> (PathBuf, Result<CheckedFile, Unreadable>) {
         let task = Task::begin(format_args!("checking {}", path.display())).within(self.timeout);
         let hear = |done: usize, keys: usize| task.note(format!("{done} of {} decided", plain::counted(keys, "key")));
-        files::check(path, options, &self.refusals, interrupted.flag(), &hear)
+        let choices = Choices {
+            refusals: self.refusals.clone(),
+            promise: self.promise,
+            model_command: self.model_command.clone(),
+        };
+        files::check(path, options, &choices, interrupted.flag(), &hear)
     }
 
     /// As options; a search may try so many operations unless told otherwise.
@@ -114,6 +128,11 @@ impl Flags {
 
 fn parse_model(text: &str) -> Result<Model, String> {
     Model::parse(text).ok_or_else(|| format!("expected one of {MODELS}, found {text}"))
+}
+
+fn parse_promise(text: &str) -> Result<Promise, String> {
+    let found = Promise::ALL.into_iter().find(|promise| promise.name() == text);
+    found.ok_or_else(|| format!("expected one of {}, found {text}", Promise::ALL.map(Promise::name).join("|")))
 }
 
 fn parse_format(text: &str) -> Result<Format, String> {

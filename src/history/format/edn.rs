@@ -9,6 +9,7 @@
 use std::borrow::Cow;
 
 use crate::history::format::allowance::Allowance;
+use crate::history::format::body::pass_colon;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::spelled;
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_length};
@@ -162,6 +163,7 @@ impl<'b> Cursor<'b> {
                 self.allow(values.kept_bytes() + 2 * text.len())?;
                 Ok(values.text(&text))
             }
+            Some(b'{') if values.keeps_maps => self.map_of_forms(values),
             Some(b'{') => self.map(values),
             Some(b'#') => match self.bytes.get(self.at + 1) {
                 Some(b'{') => self.set(values),
@@ -240,17 +242,7 @@ impl<'b> Cursor<'b> {
         let mut bytes = 0;
         while self.peek()? != Some(b'}') {
             let at = self.at;
-            let key = self.form(values)?;
-            if self.syntax == Syntax::Json {
-                if self.peek()? != Some(b':') {
-                    return Err(self.wrong("`:` and a value"));
-                }
-                self.at += 1;
-            }
-            if self.peek()? == Some(b'}') {
-                return Err(self.wrong("a value for the last key of the map"));
-            }
-            let value = self.form(values)?;
+            let (key, value) = self.entry(values)?;
             let (key, value) = (values.spelled_within(key), values.spelled_within(value));
             bytes += key.len() + value.len() + size_of::<(String, usize, String)>();
             entries.push((key, at, value));
@@ -269,6 +261,34 @@ impl<'b> Cursor<'b> {
         }
         text.push_str(if entries.is_empty() { "{}" } else { "}" });
         Ok(values.token(&text))
+    }
+
+    fn map_of_forms(&mut self, values: &mut Values) -> Result<Form, Bad> {
+        self.at += 1;
+        let mut entries = Vec::new();
+        while self.peek()? != Some(b'}') {
+            let at = self.at;
+            let (key, value) = self.entry(values)?;
+            entries.push((values.name_of(key), at, key, value));
+            self.allow(values.kept_bytes() + entries.len() * 6 * size_of::<Form>())?;
+        }
+        self.at += 1;
+        entries.sort();
+        if let Some(twice) = entries.windows(2).find(|pair| pair[0].0 == pair[1].0) {
+            let what = format!("the key {} is twice in the map", values.names.text(twice[1].0));
+            return Err(Bad { at: twice[1].1, wrong: ParseErrorKind::Twice { what } });
+        }
+        Ok(values.map(entries.into_iter().map(|(_, _, key, value)| (key, value))))
+    }
+
+    /// Reads a key of a map, and its value.
+    fn entry(&mut self, values: &mut Values) -> Result<(Form, Form), Bad> {
+        let key = self.form(values)?;
+        pass_colon(self, self.syntax)?;
+        if self.peek()? == Some(b'}') {
+            return Err(self.wrong("a value for the last key of the map"));
+        }
+        Ok((key, self.form(values)?))
     }
 
     /// `##Inf`, and the two others.

@@ -357,7 +357,7 @@ fn twice(name: &[u8], at: usize, syntax: Syntax) -> Bad {
 }
 
 /// The most clients whose names and numbers are shown.
-const NAMES_SHOWN: usize = 8;
+pub(super) const NAMES_SHOWN: usize = 8;
 
 /// The most unknown keys that are compared with each other.
 const OTHERS_MAX: usize = 64;

@@ -40,7 +40,7 @@ pub(in crate::history::format) fn operation(line: &Line<'_>, values: &Values) ->
             let text = values.names.text(name);
             text.parse().ok().or_else(|| value::parse(text)).map(Some)
         }
-        Form::Row(..) | Form::Set(..) => None,
+        Form::Row(..) | Form::Set(..) | Form::Map(..) => None,
     };
     let key = u32::try_from(value(line.key?)??).ok()?;
     let command = match line.f.as_deref()? {

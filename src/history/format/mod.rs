@@ -33,6 +33,7 @@ pub(crate) mod edn;
 mod elsewhere;
 pub(crate) mod error_words;
 pub(crate) mod event;
+mod fields;
 pub(crate) mod import;
 pub(crate) mod intervals;
 pub(crate) mod jepsen;
@@ -61,6 +62,7 @@ mod refusals;
 pub(crate) mod skipped;
 mod text;
 pub(crate) mod times;
+pub(crate) mod workload;
 
 pub use allowance::Allowance;
 pub(crate) use import::{Unchecked, import_with_refusals};

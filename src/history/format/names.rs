@@ -16,6 +16,8 @@ pub enum Form {
     Row(u32, u32),
     /// The same, of a set: single things in the order of their names.
     Set(u32, u32),
+    /// The same, of a map: each key before its value, in the order of the keys' names. See [`Values::with_maps`].
+    Map(u32, u32),
 }
 
 /// The absent value.
@@ -29,10 +31,17 @@ pub struct Values {
     pub pool: Vec<Form>,
     /// Whether any text kept its quotes.
     has_quotes: bool,
+    /// Whether a map keeps its entries. Otherwise it is one thing, named by its text.
+    pub(super) keeps_maps: bool,
     scratch: String,
 }
 
 impl Values {
+    /// A table in which maps keep their entries.
+    pub fn with_maps() -> Values {
+        Values { keeps_maps: true, ..Values::default() }
+    }
+
     /// A number, keyword, symbol, truth value.
     pub fn token(&mut self, text: &str) -> Form {
         Form::One(self.names.name(text))
@@ -65,6 +74,13 @@ impl Values {
         Form::Set(first, self.pool.len() as u32 - first)
     }
 
+    /// A map of keys and values, which come in the order of the keys.
+    pub fn map(&mut self, entries: impl Iterator<Item = (Form, Form)>) -> Form {
+        let first = self.pool.len() as u32;
+        self.pool.extend(entries.flat_map(|(key, value)| [key, value]));
+        Form::Map(first, self.pool.len() as u32 - first)
+    }
+
     /// How much memory they take.
     pub fn kept_bytes(&self) -> usize {
         self.names.kept_bytes() + self.pool.len() * size_of::<Form>()
@@ -74,7 +90,9 @@ impl Values {
     pub fn forms(&self, form: Form) -> &[Form] {
         match form {
             Form::One(_) => &[],
-            Form::Row(first, count) | Form::Set(first, count) => &self.pool[first as usize..(first + count) as usize],
+            Form::Row(first, count) | Form::Set(first, count) | Form::Map(first, count) => {
+                &self.pool[first as usize..(first + count) as usize]
+            }
         }
     }
 
@@ -96,7 +114,7 @@ impl Values {
     pub fn name_of(&mut self, form: Form) -> Name {
         match form {
             Form::One(name) => name,
-            Form::Row(..) | Form::Set(..) => {
+            Form::Row(..) | Form::Set(..) | Form::Map(..) => {
                 let text = self.spelled(form);
                 self.names.name(&text)
             }
@@ -107,7 +125,7 @@ impl Values {
     pub fn spelled(&self, form: Form) -> String {
         match form {
             Form::One(name) => self.names.text(name).to_owned(),
-            Form::Row(..) | Form::Set(..) => self.spelled_within(form),
+            Form::Row(..) | Form::Set(..) | Form::Map(..) => self.spelled_within(form),
         }
     }
 
@@ -124,10 +142,16 @@ impl Values {
             Form::One(name) => return spell_one(self.names.text(name), out),
             Form::Row(..) => ("[", "]"),
             Form::Set(..) => ("#{", "}"),
+            Form::Map(..) => ("{", "}"),
         };
         out.push_str(open);
+        let is_map = matches!(form, Form::Map(..));
         for (place, &form) in self.forms(form).iter().enumerate() {
-            out.push_str(if place == 0 { "" } else { " " });
+            out.push_str(match place {
+                0 => "",
+                _ if is_map && place % 2 == 0 => ", ",
+                _ => " ",
+            });
             self.spell(form, out);
         }
         out.push_str(close);

@@ -104,6 +104,10 @@ pub enum ParseErrorKind {
         what: &'static str,
         tool: &'static str,
     },
+    /// The operations are of a workload that makes another promise than linearizability.
+    OtherPromise {
+        what: &'static str,
+    },
     /// Times and lines say different orders.
     OutOfOrder {
         time: Instant,
@@ -267,6 +271,9 @@ impl fmt::Display for ParseErrorKind {
             ),
             ParseErrorKind::Elsewhere { what, tool } => {
                 write!(f, "these are {what}, which kraftbed does not decide: {tool} checks them")
+            }
+            ParseErrorKind::OtherPromise { what } => {
+                write!(f, "these are {what}, which fit no model: `kraftbed check` without --model checks their promise")
             }
             ParseErrorKind::OutOfOrder { time, before, line } => write!(
                 f,

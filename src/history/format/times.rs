@@ -67,6 +67,11 @@ impl Times {
         Ok(time)
     }
 
+    /// Whether no time is a date or has a fraction. Those give only an order.
+    pub(super) fn are_nanoseconds(self) -> bool {
+        !self.has_fractions && !self.has_dates
+    }
+
     fn kinds(self) -> usize {
         [self.has_numbers, self.has_fractions, self.has_dates].into_iter().filter(|&has| has).count()
     }
@@ -176,7 +181,7 @@ fn sort(recording: &mut Recording) -> Result<(), Bad> {
 }
 
 /// Whether times go on from line to line, but for what clocks and writers differ by.
-fn agree(bytes: &[u8], events: impl Iterator<Item = (u32, u64)> + Clone, times: Times) -> Result<(), Bad> {
+pub(super) fn agree(bytes: &[u8], events: impl Iterator<Item = (u32, u64)> + Clone, times: Times) -> Result<(), Bad> {
     let timed = events.filter(|&(_, time)| time != UNTIMED);
     let (first, last) = timed.clone().fold((u64::MAX, 0), |(first, last), (_, time)| (first.min(time), last.max(time)));
     let grain = GRAIN_MAX.min(last.saturating_sub(first) / GRAINS_MIN);

@@ -155,7 +155,49 @@ pub(crate) struct CheckedHistory {
     #[serde(flatten)]
     pub keys: KeyVerdicts,
     #[serde(flatten)]
+    pub promise: Option<PromiseVerdict>,
+    #[serde(flatten)]
     pub measured: MeasuredKey,
+}
+
+/// The further keys of a history that is checked against a promise, or against a model of the user. For such a history, the verdict
+/// `linearizable` means that the promise is kept.
+#[derive(Debug, Serialize)]
+pub(crate) struct PromiseVerdict {
+    /// One anomaly of each kind. The first is that of the verdict.
+    pub anomalies: Vec<Anomaly>,
+    /// The promise that was checked.
+    pub promise: &'static str,
+    /// Sentences about the verdict, such as the limits of a pass.
+    pub remarks: Vec<String>,
+    /// The levels of isolation that the history rules out.
+    pub ruled_out: Vec<&'static str>,
+}
+
+/// A way in which a history breaks its promise.
+#[derive(Debug, Serialize)]
+pub(crate) struct Anomaly {
+    /// The operations that show it.
+    pub core: Vec<CoreOperation>,
+    /// The dependencies between them, if the anomaly is a cycle.
+    pub cycle: Vec<Dependency>,
+    /// The kind of the anomaly, a word that never changes.
+    pub kind: &'static str,
+    /// The anomaly in a sentence.
+    pub message: String,
+}
+
+/// A reason why one transaction comes before another.
+#[derive(Debug, Serialize)]
+pub(crate) struct Dependency {
+    /// The place of the earlier transaction in `core`.
+    pub from: usize,
+    /// The kind of the dependency, such as `wr`.
+    pub kind: &'static str,
+    /// The reason in a sentence.
+    pub message: String,
+    /// The place of the later transaction in `core`.
+    pub to: usize,
 }
 
 /// `check --output-format json`.
