@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use crate::history::explain::claim::{Claim, Field};
 use crate::history::explain::reason::{Evidence, Reason};
+use crate::history::explain::states::sorted_elements;
 use crate::history::key::KeyOperation;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
@@ -31,7 +32,7 @@ pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
         Action::Discard => ("remove", name(entry.a)),
         Action::Contains => ("contains", vec![name(entry.a), true.into()].into()),
         Action::Lacks => ("contains", vec![name(entry.a), false.into()].into()),
-        Action::Elements => ("read", history.lists[entry.a as usize].iter().map(|&element| name(element)).collect()),
+        Action::Elements => ("read", sorted_elements(history, entry).into_iter().map(&name).collect()),
         Action::Acquire => ("acquire", Value::Null),
         Action::Release => ("release", Value::Null),
     };

@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
-use crate::history::engine::decide::{Part, Refutation, Verdict, conflict_of, earliest, parts};
+use crate::history::engine::conflict::TRIAL_STEPS_MAX;
+use crate::history::engine::decide::{Part, Refutation, Verdict, parts};
 use crate::history::engine::{Budget, Exhausted};
+use crate::history::explain::accusation::{self, Accusation};
+use crate::history::explain::claim::Claim;
 use crate::history::explain::reason::Evidence;
 use crate::history::explain::{explanation, orders, words};
 use crate::history::name::NIL;
@@ -38,7 +41,7 @@ pub(super) fn decide(
     // The verdict is certain, so the explanations have a budget of their own.
     let own = Watch::new(Some(options.time_max.unwrap_or(CORE_WITHIN).min(CORE_WITHIN)), None);
     let is_over = || own.is_over() || watch.is_interrupted();
-    let budget = Budget { steps_max: CORE_STEPS, bytes_max, is_over: &is_over };
+    let budget = Budget { steps_max: TRIAL_STEPS_MAX, bytes_max, is_over: &is_over };
     let first = refuted.first().map(|&known| {
         let (first, conflict) = refute(history, failed_returns, &parts, known, &budget);
         keys.violated.push(ViolatedKey { key: key_of(history, &parts[first]), conflict: Some(conflict) });
@@ -71,11 +74,10 @@ fn refute(
     known: (usize, &Refutation),
     budget: &Budget<'_>,
 ) -> (usize, KeyConflict) {
-    let (first, refutation) = earliest(history, parts, known, budget);
-    let (all, conflict) = (&parts[first].entries, conflict_of(history, &refutation, budget));
-    let reason = explanation::reason(history, all, &conflict);
-    let mut message = explanation::message(history, all, &reason);
-    if !conflict.is_minimal {
+    let Accusation { part: first, conflict, reason } = accusation::first(history, parts, known, budget);
+    let mut message = explanation::message(history, &parts[first].entries, &reason);
+    let lists_conflict = reason.claims.iter().any(|claim| matches!(claim, Claim::NoOrder { .. }));
+    if lists_conflict && !conflict.is_minimal {
         message += ". Fewer operations may conflict: the budget ended before all were tried";
     }
     let (evidence, elements) = (reason.evidence(history), reason.elements());
@@ -119,9 +121,6 @@ const AFTER_VIOLATION: &str = "the search ends soon after a violation, unless --
 
 /// Histories with fewer operations are decided on one thread.
 const ALONE_MAX: usize = 5_000;
-
-/// The steps of each search on the way to a conflict.
-const CORE_STEPS: u64 = 1_000_000;
 
 /// How long the search for all conflicts may take.
 const CORE_WITHIN: Duration = Duration::from_secs(10);

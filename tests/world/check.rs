@@ -1,6 +1,7 @@
 //! `kraftbed check` from outside: exit codes, its one JSON object, standard input, and that it reads what other commands write.
 #![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
+mod accusations;
 mod anomalies;
 mod availability;
 mod claims;

@@ -14,9 +14,13 @@
 
 use std::collections::BTreeSet;
 
+use crate::history::engine::Budget;
+use crate::history::engine::decide::{self, Part, Refutation};
+use crate::history::engine::precedence::Precedence;
+use crate::history::engine::search::Found;
 use crate::history::model::Start;
 use crate::history::name::NIL;
-use crate::history::objects::{Action, Entry, OPEN};
+use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 
 /// Operations that cannot be explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,6 +66,54 @@ pub fn shrink(
     shrinking.conflict
 }
 
+/// Like [`decide::earliest`], but makes sure that the answers before the blocked one have an order.
+pub(crate) fn earliest(
+    history: &ObjectHistory,
+    parts: &[Part],
+    (mut known, refutation): (usize, &Refutation),
+    budget: &Budget<'_>,
+) -> (usize, Refutation) {
+    let mut refutation = unblocked(refutation);
+    loop {
+        let (first, found) = decide::earliest(history, parts, (known, &refutation), budget);
+        if first == known {
+            return (first, found);
+        }
+        (known, refutation) = (first, unblocked(&found));
+    }
+}
+
+/// A refutation that does not claim to know the first wrong answer. A search looks ahead, so it may be blocked by a
+/// read that returns after that answer.
+pub(super) fn unblocked(refutation: &Refutation) -> Refutation {
+    Refutation { blocked: None, ..refutation.clone() }
+}
+
+/// A smaller conflict for one that has forgotten the past, if its object cannot have held just any value. It begins
+/// with the first value, and all other changes are in doubt. `all` are the operations of the object.
+pub(crate) fn from_first_value(
+    history: &ObjectHistory,
+    all: &[Entry],
+    conflict: &Conflict,
+    budget: &Budget<'_>,
+) -> Option<Conflict> {
+    let index_of = |answer: &Entry| all.partition_point(|entry| entry.call < answer.call) as u32;
+    let answers = Vec::from_iter(conflict.required().map(index_of));
+    let entries = beside(all, &answers);
+    if conflict.start != Start::Unknown || entries.len() > answers.len() + DOUBTED_MAX {
+        return None;
+    }
+    let precedence = Precedence::of(history, all);
+    let is_impossible =
+        |entries: &[Entry], start| match decide::searched(history, entries, start, &precedence, budget).0 {
+            Found::Order(_) => Some(false),
+            Found::Blocked { .. } => Some(true),
+            Found::Undecided(_) => None,
+        };
+    let smaller = shrink(entries, Start::Holds(history.initial), false, is_impossible);
+    (smaller.required().count() < answers.len()).then_some(smaller)
+}
+
 /// The history up to the return at `end`: operations under way at that moment may or may not have happened.
 pub fn until(entries: &[Entry], end: u32) -> Vec<Entry> {
     let begun = entries.iter().filter(|entry| entry.call < end).copied();
@@ -75,6 +127,11 @@ pub fn beside(entries: &[Entry], required: &[u32]) -> Vec<Entry> {
     let begun = (0..).zip(entries).filter(|(_, entry)| entry.call < end);
     let required = BTreeSet::from_iter(required);
     begun.filter_map(|(index, entry)| if required.contains(&index) { Some(*entry) } else { entry.relaxed() }).collect()
+}
+
+/// The operation as it was recorded, for one that may have been relaxed. `all` are those of its object.
+pub(crate) fn recorded(all: &[Entry], entry: &Entry) -> Entry {
+    all[all.partition_point(|other| other.call < entry.call)]
 }
 
 struct Shrinking<'s> {
@@ -188,6 +245,13 @@ impl Shrinking<'_> {
         self.relax(first);
     }
 }
+
+/// The steps of each search on the way to the first wrong answer and its conflict. A check and its page have the same
+/// limit, so that they find the same answer.
+pub(crate) const TRIAL_STEPS_MAX: u64 = 1_000_000;
+
+/// With more changes in doubt, a search is slow, and the object can have held nearly any value.
+const DOUBTED_MAX: usize = 16;
 
 /// So many moments of a conflict are tried for a smaller one.
 const MOMENTS_MAX: usize = 8;

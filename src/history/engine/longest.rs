@@ -3,11 +3,12 @@
 //! Of a part that is not linearizable, the order explains every answer before the first wrong one. It then takes those answered
 //! operations that were under way at that moment and fit. An operation without an answer is in it only if an answer needs it.
 
-use crate::history::engine::decide::{self, Part, Verdict};
+use crate::history::engine::conflict::{self, TRIAL_STEPS_MAX};
+use crate::history::engine::decide::{self, Part, Refutation, Verdict};
 use crate::history::engine::precedence::Precedence;
-use crate::history::engine::search::Found;
-use crate::history::engine::{Budget, conflict, order};
-use crate::history::model::Start;
+use crate::history::engine::queue_prefix::QueuePrefixes;
+use crate::history::engine::{Budget, order};
+use crate::history::model::Model;
 use crate::history::model::state::State;
 use crate::history::objects::{Entry, OPEN, ObjectHistory};
 use crate::sort::Sort;
@@ -15,8 +16,8 @@ use crate::sort::Sort;
 /// The operations that take effect, in their order.
 pub(crate) struct LongestOrder {
     pub entries: Vec<Entry>,
-    /// The first answer that no order explains.
-    pub wrong: Option<Entry>,
+    /// The first answer that no order explains, and the refutation of the whole part.
+    pub wrong: Option<(Entry, Refutation)>,
 }
 
 /// `None` if the budget ends first.
@@ -28,26 +29,18 @@ pub(crate) fn of_part(history: &ObjectHistory, part: &Part, budget: &Budget<'_>)
         Verdict::NotLinearizable(refutation) => refutation,
         Verdict::Undecided(_) => return None,
     };
-    let (_, end) = decide::up_to_first(history, part, &refutation, budget);
-    let mut answers = Vec::from_iter(part.entries.iter().filter(|entry| entry.ret <= end).copied());
-    answers.sort_stable_by_key(|entry| entry.ret);
-    let ending_at = |wrong: Entry, order: Vec<Entry>| {
-        Some(LongestOrder { entries: complete(history, part, precedence, order, &wrong)?, wrong: Some(wrong) })
+    let trials = Budget { steps_max: TRIAL_STEPS_MAX, ..*budget };
+    let (end, order) = if history.model == Model::Queue {
+        let prefixes = QueuePrefixes::new(history, &part.entries);
+        let end = prefixes.first_wrong(&refutation, &trials).end;
+        (end, prefixes.order(end - 1, budget)?)
+    } else {
+        let (_, end) = decide::up_to_first(history, part, &conflict::unblocked(&refutation), &trials);
+        (end, order_of(&part.until(end - 1))?)
     };
-    if let Some(longest) = ending_at(*answers.last()?, order_of(&part.until(end - 1))?) {
-        return Some(longest);
-    }
-    // That order lets a dequeue under way take another element than it returned later. With the right one, an earlier answer may be
-    // wrong already.
-    for wrong in answers.into_iter().rev() {
-        let known = conflict::until(&part.entries, wrong.ret - 1);
-        match decide::searched(history, &known, Start::Holds(history.initial), precedence, budget).0 {
-            Found::Order(order) => return ending_at(wrong, order.iter().map(|&index| known[index as usize]).collect()),
-            Found::Blocked { .. } if !(budget.is_over)() => {}
-            _ => break,
-        }
-    }
-    None
+    let wrong = *part.entries.iter().find(|entry| entry.ret == end)?;
+    let entries = complete(history, part, precedence, order, &wrong)?;
+    Some(LongestOrder { entries, wrong: Some((wrong, refutation)) })
 }
 
 /// Gives the operations of an order their answers back, and adds those under way. `None` if an answer does not fit.
@@ -58,8 +51,7 @@ fn complete(
     order: Vec<Entry>,
     wrong: &Entry,
 ) -> Option<Vec<Entry>> {
-    let answered = |entry: &Entry| part.entries[part.entries.partition_point(|other| other.call < entry.call)];
-    let order = Vec::from_iter(order.iter().map(answered));
+    let order = Vec::from_iter(order.iter().map(|entry| conflict::recorded(&part.entries, entry)));
     let is_under_way = |entry: &&Entry| entry.call < wrong.ret && wrong.ret < entry.ret && entry.ret != OPEN;
     let mut waiting = Vec::from_iter(part.entries.iter().filter(is_under_way).copied());
     waiting.retain(|entry| !precedence.precedes(wrong, entry) && !order.contains(entry));

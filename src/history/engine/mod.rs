@@ -36,6 +36,7 @@ pub(crate) mod precedence;
 pub(crate) mod producer;
 pub(crate) mod proof;
 pub(crate) mod queue;
+pub(crate) mod queue_prefix;
 mod removals;
 pub(crate) mod search;
 pub(crate) mod sets;

@@ -1,6 +1,6 @@
 //! Explains a conflict: chooses the rules that fit its model and its wrong answer.
 
-use crate::history::engine::conflict::Conflict;
+use crate::history::engine::conflict::{self, Conflict};
 use crate::history::engine::precedence::Precedence;
 use crate::history::explain::claim::Claim;
 use crate::history::explain::orders::{self, leaves};
@@ -54,22 +54,31 @@ pub(crate) fn message(history: &ObjectHistory, all: &[Entry], reason: &Reason) -
 
 /// The typed form of [`explain`].
 pub(crate) fn reason(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> Reason {
-    let mut answers = Vec::from_iter(conflict.required().copied());
-    answers.sort_stable_by_key(|entry| std::cmp::Reverse(entry.ret));
-    let Some((&wrong, others)) = answers.split_first() else { return of_any(history, all, conflict) };
+    by_rule(history, all, conflict).unwrap_or_else(|| of_any(history, all, conflict))
+}
+
+/// The reason why the last answer of the conflict is wrong, if a rule of the model finds one. Its claims are a proof by
+/// themselves, so it leaves out the other operations of the conflict.
+pub(super) fn by_rule(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> Option<Reason> {
+    let answers = latest_first(conflict);
+    let (&wrong, others) = answers.split_first()?;
     let case = &Case { history, all, precedence: Precedence::of(history, all), wrong, others: others.to_vec() };
-    let reason = match history.model {
-        // A count or a rule needs many operations that tell a reader nothing.
-        Model::Set => return sets::reason(case).unwrap_or_else(|| of_any(history, all, conflict)),
-        Model::Lock => return locks::reason(case).unwrap_or_else(|| of_any(history, all, conflict)),
+    match history.model {
+        Model::Set => sets::reason(case),
+        Model::Lock => locks::reason(case),
         Model::Queue => queues::reason(case),
         _ if case.grows() => texts::reason(case),
         _ => registers::reason(case),
-    };
-    reason.map_or_else(|| of_any(history, all, conflict), |reason| Reason { context: answers, ..reason })
+    }
 }
 
-/// A list of the answers of the conflict, and the writes that may have led to them.
+fn latest_first(conflict: &Conflict) -> Vec<Entry> {
+    let mut answers = Vec::from_iter(conflict.required().copied());
+    answers.sort_stable_by_key(|entry| std::cmp::Reverse(entry.ret));
+    answers
+}
+
+/// A list of the answers of the conflict, and the changes that may have led to them.
 fn of_any(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> Reason {
     let answers = Vec::from_iter(conflict.required().copied());
     let is_swap = |entry: &Entry| entry.action == Action::Cas && entry.a != entry.b;
@@ -86,11 +95,14 @@ fn of_any(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> Reason
         let is_useful = |entry: &&Entry| useful.binary_search_by_key(&entry.call, |it| it.call).is_ok();
         let first = answers.first().map_or(0, |entry| entry.call);
         context.extend(all.iter().filter(is_useful).filter(|entry| entry.ret > first));
+    } else if history.model == Model::Queue {
+        let optional = conflict.entries.iter().filter(|entry| entry.ret == OPEN && entry.action != Action::Take);
+        context.extend(optional.map(|entry| conflict::recorded(all, entry)));
     }
     if context.len() > LIST_MAX {
         context.clear();
     }
-    let listed = Reason::new(anomaly, answers.iter().take(LIST_MAX).copied().map(Claim::Lasted));
+    let listed = Reason::new(anomaly, latest_first(conflict).into_iter().take(LIST_MAX).map(Claim::Lasted));
     Reason { context, ..listed.and([Claim::NoOrder { answers, start: conflict.start }]) }
 }
 
@@ -156,7 +168,8 @@ pub(super) mod tests {
     use crate::history::Model;
     use crate::history::engine::Budget;
     use crate::history::engine::conflict::Conflict;
-    use crate::history::engine::decide::{Part, Verdict, conflict_of, decide, parts};
+    use crate::history::engine::decide::{Part, Verdict, decide, parts};
+    use crate::history::explain::accusation;
     use crate::history::explain::explanation::explain;
     use crate::history::explain::words::Words;
     use crate::history::format::Hints;
@@ -183,7 +196,8 @@ pub(super) mod tests {
         let history = import(text.as_bytes(), &hints).expect("a history").subject.objects.expect("objects");
         for part in parts(&history) {
             if let Verdict::NotLinearizable(refutation) = decide(&history, &part, &Budget::BOUNDLESS).verdict {
-                let conflict = conflict_of(&history, &refutation, &Budget::BOUNDLESS);
+                let alone = std::slice::from_ref(&part);
+                let conflict = accusation::first(&history, alone, (0, &refutation), &Budget::BOUNDLESS).conflict;
                 return (*history, part, conflict);
             }
         }

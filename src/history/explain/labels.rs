@@ -1,5 +1,6 @@
 //! Short names of operations, for the bars of a diagram: `cas 2→4 failed`.
 
+use crate::history::explain::states::sorted_elements;
 use crate::history::explain::words::Words;
 use crate::history::key::{KeyOperation, word};
 use crate::history::name::{NIL, Name};
@@ -53,7 +54,7 @@ pub(crate) fn long_answer_of_log(operation: &Operation) -> Option<String> {
 
 fn elements(history: &ObjectHistory, read: &Entry, count_max: usize) -> String {
     let text = |&element: &Name| Words { history }.text(element).into_owned();
-    format!("{{{}}}", listed(&history.lists[read.a as usize], count_max, text))
+    format!("{{{}}}", listed(&sorted_elements(history, read), count_max, text))
 }
 
 /// A long list keeps its beginning and its end.

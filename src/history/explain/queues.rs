@@ -26,10 +26,8 @@ pub(super) fn reason<'c>(case: &'c Case<'c>) -> Option<Reason> {
     case.of(Action::Insert).for_each(|entry| elements.entry(entry.a).or_default().enqueues.push(*entry));
     case.of(Action::Remove).for_each(|entry| elements.entry(entry.a).or_default().dequeues.push(*entry));
     let queue = Queue { case, elements };
-    // The last answer may only show that a dequeue under way has not taken the element that an earlier one passed over.
-    let answers = || [&case.wrong].into_iter().chain(case.others.iter().take(OTHERS_MAX));
-    let passing = || answers().find_map(|answer| queue.of_passed_over(answer));
-    queue.of_element().or_else(passing).or_else(|| answers().find_map(|answer| queue.of_never_empty(answer)))
+    let of_wrong = queue.of_element().or_else(|| queue.of_passed_over(&case.wrong));
+    of_wrong.or_else(|| queue.of_never_empty(&case.wrong)).or_else(|| queue.of_late_dequeue())
 }
 
 impl Queue<'_> {
@@ -55,8 +53,7 @@ impl Queue<'_> {
             _ => return None,
         };
         let is_left = |enqueue: &&Entry| self.elements[&enqueue.a].dequeues.iter().all(|it| case.precedes(answer, it));
-        let earlier =
-            case.others.iter().chain(case.all).filter(|it| it.action == Action::Insert && case.precedes(it, &after));
+        let earlier = case.of(Action::Insert).filter(|enqueue| case.precedes(enqueue, &after));
         let left = Vec::from_iter(earlier.filter(is_left));
         let open = case.of(Action::Take).filter(|take| !case.precedes(answer, take)).count();
         let claims = [Claim::Returned(*answer)].into_iter().chain((after != *answer).then_some(Claim::Called(after)));
@@ -78,6 +75,15 @@ impl Queue<'_> {
         Some(Reason::new(anomaly, claims).and([Claim::Returned(*enqueue), fate]))
     }
 
+    /// An earlier answer passed over the element. A dequeue without an answer might have taken it, until this one
+    /// returned it.
+    fn of_late_dequeue(&self) -> Option<Reason> {
+        let wrong = self.case.wrong;
+        let is_fate = |claim: &Claim| matches!(claim, Claim::Called(dequeue) if *dequeue == wrong);
+        let mut reasons = self.case.others.iter().take(OTHERS_MAX).filter_map(|answer| self.of_passed_over(answer));
+        Some(reasons.find(|reason| reason.claims.iter().any(is_fate))?.and([Claim::Returned(wrong)]))
+    }
+
     /// A dequeue returned nothing, although the stays of several elements cover its whole call.
     fn of_never_empty(&self, dequeue: &Entry) -> Option<Reason> {
         let has_takes = self.case.of(Action::Take).any(|take| take.call < dequeue.ret);
@@ -96,8 +102,11 @@ impl Queue<'_> {
             enqueues.push(enqueue);
             covered_until = end;
         }
+        // The calls of their dequeues end the stays.
+        let context =
+            enqueues.iter().filter_map(|enqueue| self.elements[&enqueue.a].dequeues.first().copied()).collect();
         let claims = [Claim::Returned(*dequeue), Claim::NeverEmpty { dequeue: *dequeue, enqueues }];
-        Some(Reason::new(Anomaly::MissingElement, claims))
+        Some(Reason { context, ..Reason::new(Anomaly::MissingElement, claims) })
     }
 }
 

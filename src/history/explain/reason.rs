@@ -9,7 +9,7 @@ use crate::sort::Sort;
 pub(crate) struct Reason {
     pub anomaly: Anomaly,
     pub claims: Vec<Claim>,
-    /// Further operations of the conflict, which no claim names.
+    /// The operations that a reader needs to follow the claims, and that no claim names.
     pub context: Vec<Entry>,
 }
 

@@ -37,30 +37,35 @@ fn of_stale(case: &Case<'_>) -> Option<Reason> {
         }
         2 => Some(stale.and([of_swaps(case, pair, &sources)?])),
         3..=ANSWERS_MAX => {
-            let seen: Option<Vec<Claim>> = sources.iter().map(|write| seen_before(case, &other, write)).collect();
-            Some(stale.and(seen?).and([Claim::NotWrittenBetween { value, pair, spent: sources }]))
+            let mut reason = stale;
+            for write in &sources {
+                let (read, before) = seen_before(case, &other, write)?;
+                reason.claims.push(Claim::Saw { read, write: *write });
+                reason.context.extend(before);
+            }
+            Some(reason.and([Claim::NotWrittenBetween { value, pair, spent: sources }]))
         }
         _ => None,
     }
 }
 
 /// An answer before `other` that can have its value only from this write, which therefore cannot bring the value back.
-fn seen_before(case: &Case<'_>, other: &Entry, write: &Entry) -> Option<Claim> {
+/// It comes with an earlier answer of another value, if that is needed to rule out the other sources.
+fn seen_before(case: &Case<'_>, other: &Entry, write: &Entry) -> Option<(Entry, Option<Entry>)> {
     let value = case.wrong.a;
-    let needs_write = |read: &Entry| {
+    let sources = || case.all.iter().filter(|entry| leaves(entry) == Some(value));
+    let with_proof = |read: &Entry| {
+        let earlier_sources = sources().filter(|source| !case.precedes(read, source));
+        if value != case.history.initial && earlier_sources.eq([write]) {
+            return Some((*read, None));
+        }
         let excluding = case.others.iter().filter(|before| excludes(before, value) && case.precedes(before, read));
-        let before = excluding.max_by_key(|before| before.call);
-        let is_in_time = |source: &&Entry| match before {
-            Some(before) => case.precedence.may_be_between(source, [before, read]),
-            None => !case.precedes(read, source),
-        };
-        let sources = case.all.iter().filter(|entry| leaves(entry) == Some(value)).filter(is_in_time);
-        (before.is_some() || value != case.history.initial) && sources.eq([write])
+        let before = excluding.max_by_key(|before| before.call)?;
+        let sources_between = sources().filter(|source| case.precedence.may_be_between(source, [before, read]));
+        sources_between.eq([write]).then_some((*read, Some(*before)))
     };
     let has_seen = |read: &Entry| matches!(read.action, Action::Read | Action::Cas) && read.a == value;
-    let read =
-        case.others.iter().rev().find(|read| has_seen(read) && case.precedes(read, other) && needs_write(read))?;
-    Some(Claim::Saw { read: *read, write: *write })
+    case.others.iter().rev().filter(|read| has_seen(read) && case.precedes(read, other)).find_map(with_proof)
 }
 
 /// Compare-and-sets leave the value, but each needs another one that it cannot have found between the two answers of the conflict.

@@ -5,14 +5,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::engine::decide::{Part, parts};
+use crate::history::engine::conflict::TRIAL_STEPS_MAX;
+use crate::history::engine::decide::{Part, Refutation, parts};
 use crate::history::engine::{Budget, finished, log_order, longest, order};
+use crate::history::explain::accusation;
+use crate::history::explain::reason::Evidence;
+use crate::history::explain::states::ShownState;
 use crate::history::explain::words::{self, Words};
 use crate::history::format::intervals::{self, Interval};
 use crate::history::key::{self, KeyOperation};
 use crate::history::model::Model;
-use crate::history::model::state::State;
-use crate::history::name::NIL;
+use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::text::plain::counted;
@@ -90,9 +93,12 @@ impl Steps {
                 self.missing += 1;
                 continue;
             };
-            if let Some((wrong, operation)) = longest.wrong.and_then(|wrong| Some((wrong, number(&wrong)?))) {
+            if let Some((wrong, refutation)) = &longest.wrong
+                && let Some(operation) = number(wrong)
+            {
                 let last = &longest.entries[longest.entries.len().saturating_sub(LAST_STEPS)..];
-                let (state, sentence) = stop_in_words(history, part, &longest.entries, &wrong);
+                let focus = || elements_of_violation(history, part, refutation, budget);
+                let (state, sentence) = stop_in_words(history, part, &longest.entries, wrong, focus);
                 self.stops.push(Stop {
                     operation,
                     state,
@@ -104,10 +110,10 @@ impl Steps {
         }
         let mut states = BTreeMap::new();
         let steps = order::merged(orders, |entry| entry.call.into()).into_iter().filter_map(|entry| {
-            let state = states.entry(entry.key).or_insert_with(|| State::new(history));
-            state.apply(history, &entry);
+            let state = states.entry(entry.key).or_insert_with(|| ShownState::new(history));
+            state.apply(&entry);
             let (operation, call) = (number(&entry)?, history.stamp(entry.call));
-            Some(Step { operation, call, state: state_in_words(history, &entry, state) })
+            Some(Step { operation, call, state: state_in_words(history, &entry, &state.words(&[])) })
         });
         self.steps.push(steps.collect());
     }
@@ -150,17 +156,46 @@ impl Steps {
     }
 }
 
-/// The state before the wrong answer, and a sentence about the order.
-fn stop_in_words(history: &ObjectHistory, part: &Part, order: &[Entry], wrong: &Entry) -> (String, String) {
-    let mut state = State::new(history);
-    order.iter().for_each(|entry| _ = state.apply(history, entry));
+/// The elements of a queue or a set that the explanation of a part is about.
+fn elements_of_violation(
+    history: &ObjectHistory,
+    part: &Part,
+    refutation: &Refutation,
+    budget: &Budget<'_>,
+) -> Vec<Name> {
+    let trials = Budget { steps_max: TRIAL_STEPS_MAX, ..*budget };
+    let reason = accusation::first(history, std::slice::from_ref(part), (0, refutation), &trials).reason;
+    let mut elements = reason.elements();
+    for evidence in reason.evidence(history) {
+        let Evidence::Entry(entry) = evidence else { continue };
+        let has_element = !matches!(entry.action, Action::Elements | Action::Empty | Action::Take);
+        if has_element && !elements.contains(&entry.a) && elements.len() < FOCUS_MAX {
+            elements.push(entry.a);
+        }
+    }
+    elements
+}
+
+/// The state before the wrong answer, and a sentence about the order. `focus` gives the elements that it must show.
+fn stop_in_words(
+    history: &ObjectHistory,
+    part: &Part,
+    order: &[Entry],
+    wrong: &Entry,
+    focus: impl FnOnce() -> Vec<Name>,
+) -> (String, String) {
+    let mut state = ShownState::new(history);
+    order.iter().for_each(|entry| state.apply(entry));
     let words = Words { history };
     let (state, object) = match part.key.1 {
         Some(element) => {
-            let presence = if matches!(&state, State::Set(set) if set.is_empty()) { "absent" } else { "present" };
+            let presence = if state.element_count() == 0 { "absent" } else { "present" };
             (format!("element {} is {presence}", words.text(element)), Some(format!("element {}", words.text(element))))
         }
-        None => (state_in_words(history, wrong, &state), words.object(wrong.key)),
+        None => {
+            let focus = if state.is_abridged() { focus() } else { Vec::new() };
+            (state_in_words(history, wrong, &state.words(&focus)), words.object(wrong.key))
+        }
     };
     let (count, all) = (order.len(), counted(part.entries.len(), "operation"));
     let (object, wrong) =
@@ -171,7 +206,7 @@ fn stop_in_words(history: &ObjectHistory, part: &Part, order: &[Entry], wrong: &
     (state, sentence)
 }
 
-fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &State) -> String {
+fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &str) -> String {
     let name = match (entry.key, history.model) {
         (NIL, Model::Queue | Model::Set | Model::Lock) => history.model.name(),
         (NIL, _) => "value",
@@ -179,7 +214,7 @@ fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &State) -> Stri
     };
     // A number alone would look like a value.
     let noun = if name.starts_with(|first: char| first.is_ascii_digit()) { "key " } else { "" };
-    format!("{noun}{name} = {}", state.words(history))
+    format!("{noun}{name} = {state}")
 }
 
 /// Of these operations, the one on the log that was answered last.
@@ -229,6 +264,9 @@ fn interval(history: &mut ObjectHistory, operation: &Operation) -> Option<Interv
 
 /// The number of steps before a wrong answer that the figure of its conflict has.
 const LAST_STEPS: usize = 3;
+
+/// The most elements of a violation that a long state shows.
+const FOCUS_MAX: usize = 4;
 
 /// Steps and no clock, so that equal runs have equal pages.
 const BUDGET_OF_RUN: Budget<'static> = Budget { steps_max: 1_000_000, bytes_max: 256 << 20, is_over: &|| false };

@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use crate::history::explain::orders::{DeadEnd, ObjectState, UnusableReason};
-use crate::history::explain::sentences::LIST_MAX;
 use crate::history::model::Model;
 use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::name::{NIL, Name};
@@ -32,8 +31,12 @@ pub fn dead_end(history: &ObjectHistory, end: &DeadEnd) -> String {
     let by = |entry: &Entry| format!("{} by client {}", words.deed(entry), entry.process);
     let order: Vec<String> = end.order.iter().map(by).collect();
     let order = if order.is_empty() { "at first".to_owned() } else { order.join(", ") };
-    let held: Vec<String> = end.held.iter().take(LIST_MAX).map(|held| words.held(held)).collect();
-    let more = if end.held.len() > LIST_MAX { " or something else" } else { "" };
+    let held = match &end.held[..] {
+        [first, others @ ..] if others.len() >= STATES_MAX => {
+            format!("{}, or one of {} other states", words.held(first), others.len())
+        }
+        all => Vec::from_iter(all.iter().map(|held| words.held(held))).join(" or "),
+    };
     let next = end.next.iter().map(|(next, sources)| {
         let why = |(source, why): &(Entry, UnusableReason)| match why {
             UnusableReason::Placed => format!("{} has come before", by(source)),
@@ -48,7 +51,7 @@ pub fn dead_end(history: &ObjectHistory, end: &DeadEnd) -> String {
         format!("{} cannot come next{reasons}", by(next))
     });
     let next = next.collect::<Vec<String>>().join(", and ");
-    format!("{order}: {} {}{more}; {next}", words.holder(), held.join(" or "))
+    format!("{order}: {} {held}; {next}", words.holder())
 }
 
 /// The words of a history.
@@ -155,6 +158,9 @@ fn printed(text: &str) -> Cow<'_, str> {
 
 /// Elements of a read that are shown.
 const ELEMENTS_MAX: usize = 16;
+
+/// The most states that a dead end lists.
+const STATES_MAX: usize = 3;
 
 /// The most operations that a dead end lists as unusable.
 const SOURCES_MAX: usize = 3;

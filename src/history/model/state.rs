@@ -74,47 +74,4 @@ impl State {
         }
         true
     }
-
-    /// The state in words. A long one keeps its beginning and its end.
-    pub fn words(&self, history: &ObjectHistory) -> String {
-        let text = |name: &Name| shortened(history.values.text(*name));
-        match self {
-            State::Value(value) => text(value),
-            State::Text(grown) => shortened(grown),
-            State::Queue(queue) => format!("[{}]", listed(queue.iter(), text)),
-            State::Set(set) => format!("{{{}}}", listed(set.iter(), text)),
-            State::Lock(Some(client)) => format!("held by c{client}"),
-            State::Lock(None) => "free".to_owned(),
-        }
-    }
 }
-
-fn listed<'n>(
-    mut elements: impl DoubleEndedIterator<Item = &'n Name> + ExactSizeIterator,
-    text: impl Fn(&Name) -> String,
-) -> String {
-    let mut shown = Vec::from_iter(elements.by_ref().take(ELEMENTS_AT_END).map(&text));
-    let last = Vec::from_iter(elements.by_ref().rev().take(ELEMENTS_AT_END).map(&text));
-    match elements.len() {
-        0 | 1 => shown.extend(elements.map(&text)),
-        count => shown.push(format!("{count} more")),
-    }
-    shown.extend(last.into_iter().rev());
-    shown.join(", ")
-}
-
-fn shortened(text: &str) -> String {
-    let head = text.char_indices().nth(LETTERS_AT_END).map(|(at, _)| at);
-    let tail = text.char_indices().nth_back(LETTERS_AT_END - 1).map(|(at, _)| at);
-    match head.zip(tail) {
-        Some((head, tail)) if head < tail => format!("{}…{}", &text[..head], &text[tail..]),
-        _ if text.is_empty() => "\"\"".to_owned(),
-        _ => text.to_owned(),
-    }
-}
-
-/// The elements that are shown at each end of a queue or a set.
-const ELEMENTS_AT_END: usize = 4;
-
-/// The letters that are shown at each end of a value.
-const LETTERS_AT_END: usize = 24;

@@ -6,9 +6,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use kraftbed::prng::Prng;
 use serde_json::Value;
 
-use super::claims;
 use super::definition::{self, Deed, History, MODELS, Model, Operation, Outcome, key_number};
 use super::random::{self, Recording};
+use super::{accusations, claims};
 use crate::cases;
 use crate::program::Desk;
 
@@ -105,7 +105,7 @@ fn deed(words: &str, elements: &[String]) -> Deed {
 }
 
 /// Calls `judge` with each violated key: its number, its history and its explanation. Returns the first complaint.
-fn explained(
+pub fn explained(
     desk: &Desk,
     histories: &[History],
     mut judge: impl FnMut(usize, &History, &Value),
@@ -126,7 +126,7 @@ fn explained(
 }
 
 /// Whether the table can tell all operations apart, by their clients and times.
-fn is_unambiguous(history: &History) -> bool {
+pub fn is_unambiguous(history: &History) -> bool {
     let times = |it: &Operation| (it.client, it.invoked);
     BTreeSet::from_iter(history.0.iter().map(times)).len() == history.0.len()
 }
@@ -152,6 +152,7 @@ fn a_planted_anomaly_is_the_one_that_is_named() {
                 "the table lacks an operation"
             );
             claims::check(history, &core, violated);
+            accusations::assert_all_are_needed(history, &core, violated);
         });
         complaints.extend(judged.err().map(|complaint| format!("{anomaly} in {operations}: {complaint}")));
         assert!(!complaints.is_empty() || named.len() == histories.len(), "{operations}: only {named:?} are violated");
@@ -160,7 +161,7 @@ fn a_planted_anomaly_is_the_one_that_is_named() {
 }
 
 #[test]
-fn every_claim_about_a_random_history_is_true() {
+fn every_claim_about_a_random_history_is_true_and_its_table_needs_every_row() {
     let (desk, mut claimed) = (Desk::new("check-claims"), BTreeSet::new());
     for model in MODELS {
         for seed in cases::sample(6, Vec::from_iter(0..100)) {
@@ -168,7 +169,9 @@ fn every_claim_about_a_random_history_is_true() {
             let drawn = std::iter::repeat_with(|| random::bent(&mut prng, model)).filter(is_unambiguous);
             let histories = Vec::from_iter(drawn.filter(|history| !history.is_linearizable()).take(100));
             let judged = explained(&desk, &histories, |_, history, violated| {
-                claimed.extend(claims::check(history, &claims::evidence(history, violated), violated));
+                let core = claims::evidence(history, violated);
+                claimed.extend(claims::check(history, &core, violated));
+                accusations::assert_all_are_needed(history, &core, violated);
             });
             assert!(judged.unwrap_or_else(|complaint| panic!("{complaint}")) >= histories.len());
         }

@@ -92,7 +92,10 @@ impl<'c> Claim<'c> {
             "returned" | "lasted" => self.one("operation").outcome == Outcome::Ok,
             "called" => self.one("operation").outcome != Outcome::Failed,
             "failed" => self.one("operation").outcome == Outcome::Failed,
-            "no_order" => !self.history.has_order(&|operation| self.several("answers").contains(&operation)),
+            "no_order" => {
+                let (answers, reserved) = (self.several("answers"), self.history.reserved());
+                !self.history.has_order_reserving(&reserved, &|operation| answers.contains(&operation))
+            }
             _ => return None,
         })
     }

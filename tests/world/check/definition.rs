@@ -194,6 +194,20 @@ impl History {
 
     /// Whether an order has all required operations. Any other one may take effect in its time, or not at all.
     pub fn has_order(&self, is_required: &dyn Fn(&Operation) -> bool) -> bool {
+        self.has_order_reserving(&BTreeSet::new(), is_required)
+    }
+
+    /// The elements of a queue that a dequeue returns, if all elements are distinct. In a valid order of the whole
+    /// history, no dequeue without an answer takes one of them.
+    pub fn reserved(&self) -> BTreeSet<&str> {
+        let enqueued = Vec::from_iter(self.counted().filter_map(|it| it.deed.writes()));
+        let are_distinct = BTreeSet::from_iter(&enqueued).len() == enqueued.len();
+        let dequeues = self.counted().filter(|it| are_distinct && matches!(it.deed, Deed::Dequeue(_)));
+        dequeues.map(|dequeue| dequeue.deed.value()).collect()
+    }
+
+    /// Like [`History::has_order`], but no dequeue without an answer takes a reserved element.
+    pub fn has_order_reserving(&self, reserved: &BTreeSet<&str>, is_required: &dyn Fn(&Operation) -> bool) -> bool {
         let operations = Vec::from_iter(self.counted().filter(|it| is_required(it) || !it.deed.is_read()));
         let mask = |is_meant: &dyn Fn(&Operation) -> bool| {
             operations.iter().enumerate().fold(0u64, |mask, (place, it)| mask | u64::from(is_meant(it)) << place)
@@ -207,7 +221,9 @@ impl History {
                 return true;
             }
             for (place, operation) in operations.iter().enumerate() {
-                let may_come = past >> place & 1 == 0 && earlier[place] & required & !past == 0;
+                let is_blind = operation.outcome == Outcome::Open && operation.deed == Deed::Dequeue(String::new());
+                let is_barred = is_blind && state.elements.first().is_some_and(|it| reserved.contains(it.as_str()));
+                let may_come = past >> place & 1 == 0 && earlier[place] & required & !past == 0 && !is_barred;
                 let next =
                     state.after(operation).filter(|_| may_come).map(|it| (past | 1 << place | earlier[place], it));
                 pending.extend(next.filter(|next| tried.insert(next.clone())));

@@ -212,6 +212,6 @@ fn is_longest(history: &History, order: &[&Operation], wrong: &Operation) -> boo
     let mut left = history.0.iter().filter(|it| it.outcome == Outcome::Ok && !order.contains(it));
     let is_due = |it: &Operation| it.outcome == Outcome::Ok && it.returned <= wrong.returned;
     is_in_time
-        && !history.has_order(&is_due)
+        && !history.has_order_reserving(&history.reserved(), &is_due)
         && left.all(|it| it.returned >= wrong.returned && !(may_follow(it, order) && state.after(it).is_some()))
 }
