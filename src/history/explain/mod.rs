@@ -10,6 +10,7 @@ pub(crate) mod explanation;
 pub(crate) mod headline;
 pub(crate) mod labels;
 mod locks;
+mod log_prefix;
 pub(crate) mod orders;
 mod queues;
 pub(crate) mod reason;

@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 
 use crate::history::engine::conflict::TRIAL_STEPS_MAX;
 use crate::history::engine::decide::{Part, Refutation, parts};
-use crate::history::engine::{Budget, finished, log_order, longest, order};
+use crate::history::engine::{Budget, log_order, longest, order};
 use crate::history::explain::accusation;
+use crate::history::explain::log_prefix::{self, LogPrefix};
 use crate::history::explain::reason::Evidence;
 use crate::history::explain::states::ShownState;
 use crate::history::explain::words::{self, Words};
@@ -17,9 +18,8 @@ use crate::history::key::{self, KeyOperation};
 use crate::history::model::Model;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
-use crate::history::{ClientId, Invocation, Operation, Outcome};
+use crate::history::{Operation, Outcome};
 use crate::text::plain::counted;
-use crate::time::Instant;
 
 /// The orders of the keys and the log of one history, joined into one. Operations have the numbers of the page.
 #[derive(Debug, Default)]
@@ -120,25 +120,25 @@ impl Steps {
 
     /// Orders a log. If it is violated, `conflict` has the indexes of the operations that show it.
     pub fn add_log(&mut self, log: &[Operation], number: Numbering<'_>, conflict: &[usize]) {
-        let (mut wrong, mut known) = (last_answer(log, conflict), None);
-        // The conflict need not be the first one.
-        while let Some(answer) = wrong {
-            let Err(earlier) = finished::check(known.insert(before(log, answer)), Model::Log) else { break };
-            let Some(answer) = known.as_ref().and_then(|known| last_answer(known, &earlier.operations)) else {
-                return self.missing += 1;
-            };
-            wrong = Some(answer);
-        }
-        let order = log_order::of_log(known.as_deref().unwrap_or(log));
+        let wrong = log_prefix::accused(log, conflict);
+        let prefix = match wrong.map(|answer| LogPrefix::before(log, answer)) {
+            Some(None) => return self.missing += 1,
+            prefix => prefix.flatten(),
+        };
+        let order = log_order::of_log(prefix.as_ref().map_or(log, |prefix| &prefix.operations));
         let Some(order) = order else { return self.missing += 1 };
         let words = |end: u64| format!("the log ends at {end}");
         if let Some(operation) = wrong.and_then(number) {
             let state = words(order.last().map_or(0, |&(_, end)| end));
             let all = counted(log.iter().filter(|operation| operation.ask.is_on_log()).count(), "operation");
-            let sentence = format!(
+            let mut sentence = format!(
                 "A valid order has {} of the {all} on the log. After it, {state}, and the next answer is wrong.",
                 order.len()
             );
+            if let Some(count) = prefix.map(|prefix| prefix.left_out).filter(|&count| count > 0) {
+                let answers = counted(count, "earlier answer");
+                sentence += &format!(" The order leaves out {answers}, because the log has another violation.");
+            }
             self.stops.push(Stop { operation, state, sentence, last_steps: Vec::new() });
         }
         let step = |(index, end): (usize, u64)| {
@@ -215,33 +215,6 @@ fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &str) -> String
     // A number alone would look like a value.
     let noun = if name.starts_with(|first: char| first.is_ascii_digit()) { "key " } else { "" };
     format!("{noun}{name} = {state}")
-}
-
-/// Of these operations, the one on the log that was answered last.
-fn last_answer(log: &[Operation], indexes: &[usize]) -> Option<usize> {
-    let is_answer = |index: &usize| log[*index].ask.is_on_log() && matches!(log[*index].outcome, Outcome::Ok(_));
-    indexes.iter().copied().filter(is_answer).max_by_key(|&index| log[index].returned)
-}
-
-/// A log as it was known just before one of its answers. The operations keep their indexes.
-fn before(log: &[Operation], answer: usize) -> Vec<Operation> {
-    let end = log[answer].returned;
-    let known = |operation: &Operation| {
-        let is_over = operation.returned.is_some() && operation.returned < end;
-        let Operation { client, invoked, .. } = *operation;
-        match &operation.ask {
-            _ if is_over => operation.clone(),
-            ask @ Invocation::Append { .. } if Some(invoked) <= end => {
-                Operation { client, ask: ask.clone(), invoked, returned: None, outcome: Outcome::Open }
-            }
-            _ => without_effect(client, invoked),
-        }
-    };
-    log.iter().map(known).collect()
-}
-
-fn without_effect(client: ClientId, invoked: Instant) -> Operation {
-    Operation { client, ask: Invocation::Tail, invoked, returned: None, outcome: Outcome::Open }
 }
 
 /// `None` unless the operation is on a key, and tells or may change its value.

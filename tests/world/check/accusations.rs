@@ -195,5 +195,32 @@ fn a_long_set_is_sorted_and_shows_the_element_of_the_violation() {
     assert_eq!(state_before(with_99), "set = {0, 1, 2, 3, 22 more, 26, 27, 28, 29}, without 99");
 }
 
+/// The headline prefers the lost write to the stale tails before it. The read returns before the second append does.
+#[test]
+fn the_order_of_a_log_ends_at_the_answer_of_the_headline() {
+    let desk = Desk::new("check-log-accusation");
+    for stale_tails in [0, 1, 50] {
+        let append = |value: u64| json!({ "f": "append", "values": [value], "offset": 1 });
+        let read = json!({ "f": "read", "from": 1, "values": [[1, 8]], "next": 2 });
+        let mut timed = vec![(1, 2, append(7))];
+        timed.extend((10..10 + stale_tails).map(|at| (at, at + 1, json!({ "f": "tail", "end": 1 }))));
+        timed.extend([(100, 110, append(8)), (101, 102, read)]);
+        let line = |(client, (invoked, returned, mut line)): (usize, (u64, u64, Value))| {
+            (line["client"], line["outcome"]) = (json!(client), json!("ok"));
+            (line["invoked"], line["returned"]) = (json!(invoked), json!(returned));
+            format!("{line}\n")
+        };
+        desk.write("history", String::from_iter(timed.into_iter().enumerate().map(line)));
+        let reader = stale_tails + 2;
+        let verdict = desk.json(&["check", "history"], 1)["histories"][0].take();
+        let message = verdict["message"].as_str().expect("a message");
+        assert!(message.starts_with("lost write") && message.contains(&format!("client {reader} read")), "{message}");
+        let stop = page_data(&desk, "history", &[])["stops"][0].take();
+        assert_eq!(stop[0], reader, "{stop}");
+        let sentence = stop[2].as_str().expect("a sentence");
+        assert_eq!(sentence.contains(&format!("leaves out {stale_tails} earlier")), stale_tails > 0, "{sentence}");
+    }
+}
+
 /// The clients of key `k` have the numbers from `k` times this on.
 const CLIENTS_OF_KEY: u64 = 100;
