@@ -23,6 +23,7 @@ pub const TOPICS: &[(&str, &str)] = &[
     ("real-nodes", "src/real_quorum/README.md"),
     ("histories", "tests/histories/README.md"),
     ("history-formats", "tests/histories/FORMATS.md"),
+    ("history-models", "tests/histories/MODELS.md"),
     ("kafka-server", "src/cores/kafka-server/README.md"),
     ("kafka-server-reference", "src/cores/kafka-server/REFERENCE.md"),
     ("kafka-raft", "src/cores/kafka/README.md"),

@@ -21,6 +21,7 @@ pub(crate) mod model;
 pub(crate) mod name;
 pub(crate) mod objects;
 pub(crate) mod operation;
+pub(crate) mod own_model;
 pub(crate) mod recorder;
 pub(crate) mod topics;
 pub(crate) mod value;

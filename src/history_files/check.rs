@@ -21,7 +21,7 @@ use crate::history_files::decisions::Goal;
 use crate::history_files::files::{CheckedFile, Choices};
 use crate::history_files::keys::{KeyVerdicts, ViolatedKey};
 use crate::history_files::reading::{LoadError, Loaded, Watch, load};
-use crate::history_files::{ambiguity, objects, workload};
+use crate::history_files::{ambiguity, objects, unknown_fields, workload};
 use crate::os::usage::{cpu_time, peak_rss_bytes};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
@@ -188,10 +188,23 @@ pub fn facts(checked: &Checked) -> Value {
 
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
+    check_ignoring(bytes, &[], options, hear)
+}
+
+/// The same, for a history whose operations have these fields of your own, none of which can change the verdict.
+///
+/// Any other field that the model does not know makes a history undecided that would pass without it.
+pub fn check_ignoring(
+    bytes: &[u8],
+    fields: &[&str],
+    options: &Options,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let read = read_and_decide(bytes, Purpose::Verdict, options, &Choices::default(), &watch, hear)
-        .map_err(Unreadable::Parse)?;
-    Ok(read.checked.measured(&watch, cpu))
+    let ignored_fields = fields.iter().map(|&field| field.to_owned()).collect();
+    let choices = Choices { ignored_fields, ..Choices::default() };
+    let read = read_and_decide(bytes, Purpose::Verdict, options, &choices, &watch, hear).map_err(Unreadable::Parse)?;
+    Ok(unknown_fields::heeded(read, &choices.ignored_fields).checked.measured(&watch, cpu))
 }
 
 /// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
@@ -239,7 +252,8 @@ pub(super) fn decide_loaded(
 ) -> Result<CheckedFile, Unreadable> {
     match loaded {
         Loaded::Whole(bytes) => {
-            read_and_decide(bytes, purpose, options, choices, watch, hear).map_err(Unreadable::Parse)
+            let read = read_and_decide(bytes, purpose, options, choices, watch, hear).map_err(Unreadable::Parse)?;
+            Ok(unknown_fields::heeded(read, &choices.ignored_fields))
         }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());

@@ -13,7 +13,7 @@ use crate::history_files::check::{Checked, Options, Purpose, Unreadable, decide_
 use crate::history_files::keys::KeyVerdicts;
 use crate::history_files::reading::{Loaded, Watch, load};
 use crate::history_files::workload::{self, JudgedWorkload};
-use crate::history_files::{folders, initial_value, kafka, unread};
+use crate::history_files::{folders, initial_value, kafka, unknown_fields, unread};
 use crate::os::usage::cpu_time;
 
 /// A file with its verdict. It has operations either in `subject`, in `kafka` or in `workload`.
@@ -37,6 +37,8 @@ pub(crate) struct Choices {
     pub promise: Option<Promise>,
     /// The command that is the user's model.
     pub model_command: Option<String>,
+    /// The fields of operations that, as the user says, cannot change the verdict.
+    pub ignored_fields: Vec<String>,
 }
 
 impl From<Checked> for CheckedFile {
@@ -142,7 +144,7 @@ fn check_file(
         Loaded::Part { .. } => None,
     };
     if let Some(decided) = decided {
-        let read = decided.map_err(Unreadable::Parse)?;
+        let read = unknown_fields::heeded(decided.map_err(Unreadable::Parse)?, &choices.ignored_fields);
         return Ok(CheckedFile { checked: read.checked.measured(&watch, cpu), ..read });
     }
     let read = decide_loaded(loaded, Purpose::EveryKey, options, choices, &watch, hear)?;

@@ -42,7 +42,7 @@ struct Excerpt<'f> {
 
 /// The page. A signal ends the search for its orders.
 pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interrupted: &AtomicBool) -> String {
-    let CheckedFile { checked, subject, kafka, workload, keys, .. } = file;
+    let CheckedFile { checked, subject, kafka, keys, .. } = file;
     let (verdict, message, core, orders) = match &checked.verdict {
         Verdict::Linearizable if checked.answers == 0 => ("nothing_to_check", None, &[][..], &[][..]),
         Verdict::Linearizable => ("passed", None, &[][..], &[][..]),
@@ -56,7 +56,7 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     let excerpt = Excerpt::new(file, &listing, core, options.bytes_max);
     let mut notes = Vec::from_iter(excerpt.note(listing.len()));
     notes.extend(file.notes().map(ToString::to_string));
-    let is_ordered = kafka.is_none() && workload.is_none() && matches!(verdict, "passed" | "violated");
+    let is_ordered = kafka.is_none() && file.promise().is_none() && matches!(verdict, "passed" | "violated");
     let mut steps = if is_ordered { excerpt.steps(core, options, interrupted) } else { Steps::default() };
     if steps.missing > 0 && verdict == "passed" {
         notes.push("No order is drawn: the search for it reached a limit.".to_owned());
@@ -156,6 +156,13 @@ impl<'f> Excerpt<'f> {
     }
 
     fn steps(&self, core: &[CoreOperation], options: &Options, interrupted: &AtomicBool) -> Steps {
+        if let Some(workload) = &self.file.workload {
+            let mut steps = Steps::default();
+            for order in &workload.judgement.orders {
+                steps.add_own(&workload.history, order, &|index| self.number(index));
+            }
+            return steps;
+        }
         // Their search would only reach its limit again.
         let undecided = BTreeSet::from_iter(self.file.keys.undecided.iter().flat_map(|(key, _)| &key.operations));
         let number = |index: usize| self.number(index).filter(|_| !undecided.contains(&index));

@@ -28,6 +28,12 @@ pub(crate) struct JudgedWorkload {
     pub judgement: Judgement,
 }
 
+/// A history, or the result for a file whose reading a limit has ended.
+pub(super) enum Read {
+    Whole(Recorded),
+    Part(Checked),
+}
+
 /// Returns `None` if the user has chosen no promise and no model, and the operations are of no known workload.
 pub(super) fn read_and_decide(
     bytes: &[u8],
@@ -37,15 +43,12 @@ pub(super) fn read_and_decide(
 ) -> Result<Option<CheckedFile>, ParseError> {
     let is_over = || watch.is_over();
     let fields = if choices.model_command.is_some() { Fields::All } else { Fields::Usual };
-    let history = match workload::read(bytes, &options.hints, fields, &Allowance::new(options.bytes_max, &is_over)) {
-        Ok(history) => history,
-        Err(error) => {
-            let why = error.exhausted().ok_or(error.clone())?;
-            return Ok(Some(Checked::unread(format_of(bytes), why, &format!("at line {}", error.line)).into()));
-        }
+    let history = match read(bytes, options, fields, watch)? {
+        Read::Whole(history) => history,
+        Read::Part(unread) => return Ok(Some(unread.into())),
     };
     let (promise, judgement) = match &choices.model_command {
-        Some(command) => (None, own_model::judge(&history, command, options, watch)?),
+        Some(command) => (None, own_model::judge(&history, command, &choices.ignored_fields, options, watch)?),
         None => {
             let Some(promise) = choices.promise.or_else(|| Promise::recognise(&history)) else { return Ok(None) };
             let terms = Terms { initial: options.hints.initial.as_deref(), is_over: &is_over };
@@ -56,6 +59,18 @@ pub(super) fn read_and_decide(
     let checked = judged.checked();
     // The operations take about as much memory as their text.
     Ok(Some(CheckedFile { kept_bytes: bytes.len() as u64, workload: Some(judged), ..checked.into() }))
+}
+
+/// Reads a history within the limits.
+pub(super) fn read(bytes: &[u8], options: &Options, fields: Fields, watch: &Watch<'_>) -> Result<Read, ParseError> {
+    let is_over = || watch.is_over();
+    match workload::read(bytes, &options.hints, fields, &Allowance::new(options.bytes_max, &is_over)) {
+        Ok(history) => Ok(Read::Whole(history)),
+        Err(error) => {
+            let why = error.exhausted().ok_or(error.clone())?;
+            Ok(Read::Part(Checked::unread(format_of(bytes), why, &format!("at line {}", error.line))))
+        }
+    }
 }
 
 impl JudgedWorkload {
@@ -90,7 +105,7 @@ impl JudgedWorkload {
         }
     }
 
-    fn checked(&self) -> Checked {
+    pub(super) fn checked(&self) -> Checked {
         let Judgement { answers, findings, undecided, .. } = &self.judgement;
         let verdict = match (findings.first(), undecided) {
             (Some(first), _) => {
@@ -143,7 +158,10 @@ pub(super) fn json_of(values: &Values, form: Form) -> Value {
         Form::One(name) => {
             let text = values.names.text(name);
             let quoted = text.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
+            // A whole number beyond 64 bits would lose digits, so it stays a text.
+            let is_exact = |it: &Value| !it.is_f64() || text.contains(['.', 'e', 'E']);
             let plain = serde_json::from_str(text).ok().filter(|it: &Value| it.is_number() || it.is_boolean());
+            let plain = plain.filter(is_exact);
             plain.unwrap_or_else(|| quoted.or(text.strip_prefix(':')).unwrap_or(text).into())
         }
         Form::Row(..) | Form::Set(..) => forms.iter().map(|form| json_of(values, *form)).collect(),

@@ -23,7 +23,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 
 fn fixtures() -> Vec<PathBuf> {
     let mut files = files(&folder());
-    files.retain(|path| !path.ends_with(VERDICTS) && !path.ends_with(PAGE) && !path.ends_with("README.md"));
+    files.retain(|path| !path.ends_with(VERDICTS) && path.extension().is_none_or(|extension| extension != "md"));
     // Only the command takes these, and `tests/world/kafka_histories.rs` tries them.
     files.retain(|path| !path.starts_with(folder().join("kafka")));
     files

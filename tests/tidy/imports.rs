@@ -120,7 +120,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Sockets, signals, terminals; and the bare processes that a quorum is measured beside.
     ("mio", "server real_quorum/bench"),
     // What std lacks and a safe call has: allocating a file ahead, keepalive, SIGTERM, the CPU time of this process.
-    ("rustix", "server adapters cli/simulate/consent real_quorum history_files/reading os"),
+    ("rustix", "server adapters cli/simulate/consent real_quorum history_files/reading history_files/model_process os"),
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),

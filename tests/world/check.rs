@@ -11,7 +11,9 @@ mod keys;
 mod large;
 mod laws;
 mod orders;
+mod own_model;
 mod random;
+mod unknown_fields;
 
 use std::io::Write;
 use std::process::Stdio;

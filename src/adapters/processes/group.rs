@@ -1,25 +1,22 @@
 //! The process group of a core: its command, and all that the command starts.
 //!
-//! Ctrl-C reaches kraftbed alone. A hung core does not notice that its input ends, and after SIGKILL kraftbed cannot end it.
-//! So the group has a *guard*: a shell that waits for the end of a pipe from kraftbed, and then kills the group.
+//! A [`Guard`] ends the group if kraftbed cannot.
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "processes have clocks")]
 
 use std::io;
-use std::os::unix::process::CommandExt;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, Command, ExitStatus};
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, Signal, kill_process_group};
-
 use crate::adapters::processes::limits::{INTERVAL, Limits, Waited};
+use crate::os::group::Guard;
 use crate::os::usage::GroupMeter;
 
 /// A running group. It is killed when this is dropped.
 #[derive(Debug)]
 pub(in crate::adapters) struct Group {
     pub leader: Child,
-    /// `None` once the group is killed. Until then the guard keeps the group's id from being used again.
-    guard: Option<Child>,
+    /// `None` once the group is killed.
+    guard: Option<Guard>,
     meter: GroupMeter,
     measured_at: Instant,
 }
@@ -27,15 +24,7 @@ pub(in crate::adapters) struct Group {
 impl Group {
     /// Starts the command as the leader of a new group, and then the guard.
     pub fn start(command: &mut Command) -> io::Result<Group> {
-        let mut leader = command.process_group(0).spawn()?;
-        let guard = Command::new("sh")
-            .args(["-c", "trap '' HUP INT TERM; read line; kill -9 0"])
-            .stdin(Stdio::piped())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .process_group(Pid::from_child(&leader).as_raw_pid())
-            .spawn()
-            .inspect_err(|_| drop(leader.kill().and_then(|()| leader.wait())))?;
+        let (leader, guard) = Guard::start(command)?;
         Ok(Group { meter: GroupMeter::new(leader.id()), leader, guard: Some(guard), measured_at: Instant::now() })
     }
 
@@ -68,9 +57,9 @@ impl Group {
 
     /// Kills every process of the group. A second call does nothing.
     pub fn kill(&mut self) {
-        let Some(mut guard) = self.guard.take() else { return };
-        let _ = kill_process_group(Pid::from_child(&self.leader), Signal::KILL);
-        let _ = (self.leader.wait(), guard.wait());
+        if let Some(guard) = self.guard.take() {
+            guard.kill(&mut self.leader);
+        }
     }
 }
 

@@ -23,9 +23,13 @@ pub struct Flags {
     /// The promise to check in place of linearizability. [default: that of the workload, if no model reads the history]
     #[arg(long, value_parser = parse_promise, value_name = "PROMISE", conflicts_with = "model")]
     promise: Option<Promise>,
-    /// A command that is the model: it answers for one state and one operation.
+    /// A command that is the model: it answers for one state and one operation. See `kraftbed help history-models`.
     #[arg(long, value_name = "COMMAND", conflicts_with_all = ["model", "promise"])]
+    #[arg(conflicts_with_all = ["initial", "failed_cas", "refusals", "nil_read"])]
     model_command: Option<String>,
+    /// A field of the operations that cannot change the verdict. A history with another unknown field does not pass.
+    #[arg(long = "ignore-field", value_name = "NAME")]
+    ignored_fields: Vec<String>,
     /// The format of the files, if it is not recognised.
     #[arg(long = "input-format", visible_alias = "format", value_parser = parse_format, value_name = FORMATS)]
     format: Option<Format>,
@@ -84,8 +88,10 @@ impl Flags {
             ("--order", order),
         ];
         let refusals = self.refusals.iter().map(|error| ("--refusal", Some(error.as_str())));
+        let ignored = self.ignored_fields.iter().map(|name| ("--ignore-field", Some(name.as_str())));
         said.into_iter()
             .chain(refusals)
+            .chain(ignored)
             .filter_map(|(flag, said)| Some(format!(" {flag} {}", plain::word(said?))))
             .collect()
     }
@@ -103,6 +109,7 @@ impl Flags {
             refusals: self.refusals.clone(),
             promise: self.promise,
             model_command: self.model_command.clone(),
+            ignored_fields: self.ignored_fields.clone(),
         };
         files::check(path, options, &choices, interrupted.flag(), &hear)
     }

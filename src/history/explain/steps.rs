@@ -18,6 +18,8 @@ use crate::history::key::{self, KeyOperation};
 use crate::history::model::Model;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
+use crate::history::workload::judgement::KeyOrder;
+use crate::history::workload::recorded::Recorded;
 use crate::history::{Operation, Outcome};
 use crate::text::plain::counted;
 
@@ -145,6 +147,26 @@ impl Steps {
             Some(Step { operation: number(index)?, call: log[index].invoked.0, state: words(end) })
         };
         self.steps.push(order.into_iter().filter_map(step).collect());
+    }
+
+    /// Adds an order that a model of the user has accepted.
+    pub fn add_own(&mut self, history: &Recorded, order: &KeyOrder, number: Numbering<'_>) {
+        let step = |(index, state): &(usize, String)| {
+            let call = history.operations[*index].invoked.event.into();
+            Some(Step { operation: number(*index)?, call, state: state.clone() })
+        };
+        self.steps.push(order.steps.iter().filter_map(step).collect());
+        let Some((wrong, state)) = &order.wrong else { return };
+        let count = counted(order.steps.len(), "operation");
+        let sentence = format!("A valid order has {count} before the wrong answer. After that order, {state}.");
+        let last = &order.steps[order.steps.len().saturating_sub(LAST_STEPS)..];
+        let last_steps = last.iter().filter_map(|(index, _)| number(*index)).collect();
+        self.stops.extend(number(*wrong).map(|operation| Stop {
+            operation,
+            state: state.clone(),
+            sentence,
+            last_steps,
+        }));
     }
 
     /// The operations in one order, each with the state of its object after it.

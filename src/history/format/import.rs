@@ -17,6 +17,7 @@ use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
 use crate::history::format::recording::Recording;
 use crate::history::format::skipped::Skipped;
 use crate::history::format::text::decode;
+use crate::history::format::unknown_fields::UnknownField;
 use crate::history::format::{
     Dialect, FailedCas, Format, Hints, Imported, NilRead, Subject, alike, columns, deletes, jepsen, jepsen_log,
     json_log, late_values, lines, logs, pair, porcupine, refusals, times,
@@ -36,13 +37,15 @@ pub(crate) struct Unchecked {
     /// Whether the times of the log are only the numbers of its events.
     pub is_log_untimed: bool,
     pub ambiguous: Ambiguous,
+    pub fields: Vec<UnknownField>,
 }
 
 impl Unchecked {
-    fn taken_from(passed: &mut Skipped) -> Unchecked {
+    fn taken_from(passed: &mut Skipped, bytes: &[u8]) -> Unchecked {
         let (failed_returns, attempts) = (take(&mut passed.failed_returns), take(&mut passed.attempts));
         let ambiguous = take(&mut passed.meanings.ambiguous);
-        Unchecked { failed_returns, attempts, ambiguous, ..Unchecked::default() }
+        let fields = passed.unknown_fields.located(bytes);
+        Unchecked { failed_returns, attempts, ambiguous, fields, ..Unchecked::default() }
     }
 }
 
@@ -149,7 +152,7 @@ fn read(
     };
     let dialect = recording.passed.meanings.shown(dialect);
     let is_log_untimed = !subject.log.is_empty() && !logs::are_timed(&recording.logs);
-    let unchecked = Unchecked { faults, is_log_untimed, ..Unchecked::taken_from(&mut recording.passed) };
+    let unchecked = Unchecked { faults, is_log_untimed, ..Unchecked::taken_from(&mut recording.passed, bytes) };
     Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), unchecked))
 }
 
@@ -170,7 +173,7 @@ fn of_intervals(
     if is_log_untimed {
         passed.note(0, NO_TIMES.to_owned());
     }
-    let unchecked = Unchecked { is_log_untimed, ..Unchecked::taken_from(&mut passed) };
+    let unchecked = Unchecked { is_log_untimed, ..Unchecked::taken_from(&mut passed, bytes) };
     Ok((imported(format, dialect, subject, operations, passed.notes(bytes)), unchecked))
 }
 

@@ -126,6 +126,8 @@ struct Map<'b> {
     offset: Option<u64>,
     next: Option<u64>,
     time: u64,
+    /// The keys that mean nothing here, each with its place.
+    unknown: Vec<(usize, Cow<'b, [u8]>)>,
 }
 
 impl<'b> Map<'b> {
@@ -141,6 +143,7 @@ impl<'b> Map<'b> {
             offset: None,
             next: None,
             time: UNTIMED,
+            unknown: Vec::new(),
         };
         let mut seen = Seen::default();
         cursor.pass();
@@ -154,6 +157,8 @@ impl<'b> Map<'b> {
             pass_colon(cursor, syntax)?;
             if key.is_none() {
                 recording.passed.add(name_at, SkippedKind::Key, &name);
+                cursor.allow(recording.kept_bytes() + size_of_val(&map.unknown[..]))?;
+                map.unknown.push((name_at, name));
             }
             map.read_value(key, cursor, recording)?;
         }
@@ -231,7 +236,7 @@ impl<'b> Map<'b> {
             recording.passed.add(at, SkippedKind::Entry, b"");
             return Ok(());
         }
-        let (name_at, name) = self.f.ok_or_else(|| missing(":f"))?;
+        let (name_at, name) = self.f.clone().ok_or_else(|| missing(":f"))?;
         if let (Actor::Named(process), false) = (actor, is_known(&name)) {
             let process = recording.clients.text(process).as_bytes().to_vec();
             recording.passed.add(at, SkippedKind::Event, &process);
@@ -239,6 +244,7 @@ impl<'b> Map<'b> {
         }
         let process = actor.number().ok_or_else(|| missing(":process"))?;
         let kind = self.kind.ok_or_else(|| missing(":type"))?;
+        self.note_unknown(at, &name, recording);
         let asked = Asked::parse(&name);
         if let Some(asked) = asked.filter(|asked| *asked != Asked::Append || key == NIL) {
             let (client, place) = (self.client.number().unwrap_or(process), self.offset.or(self.next));
@@ -270,6 +276,20 @@ impl<'b> Map<'b> {
         let value = reason.unwrap_or(value);
         recording.events.push(Event { at: at as u32, process, kind, deed, key, value, time });
         Ok(())
+    }
+
+    /// Notes the keys of a client's event that its operation does not use.
+    fn note_unknown(&self, at: usize, f: &[u8], recording: &mut Recording) {
+        let fields = &mut recording.passed.unknown_fields;
+        self.unknown.iter().for_each(|(at, name)| fields.add(*at, name));
+        // kraftbed's exports have the offset of each write.
+        let has_offsets = || matches!(f, b"write" | b"cas") || self.key == NIL && Asked::parse(f).is_some();
+        if self.offset.is_some() && !has_offsets() {
+            fields.add(at, b"offset");
+        }
+        if self.next.is_some() && Asked::parse(f).is_none_or(|asked| asked == Asked::Append) {
+            fields.add(at, b"next");
+        }
     }
 }
 

@@ -22,6 +22,7 @@ use crate::history::format::number::{integer, natural};
 use crate::history::format::operation_kind::Kind;
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind, newlines};
 use crate::history::format::skipped::{Skipped, SkippedKind};
+use crate::history::format::unknown_fields::{NAMES_MAX, UnknownField, is_harmless};
 use crate::history::format::{Format, Hints, Order, jepsen_log};
 use crate::history::name::Name;
 use crate::history::objects::{Clock, Names};
@@ -36,6 +37,7 @@ pub(crate) struct KafkaFile {
     pub clock: Clock,
     pub faults: Vec<Fault>,
     pub notes: Vec<ParseError>,
+    pub unknown_fields: Vec<UnknownField>,
 }
 
 impl KafkaFile {
@@ -66,7 +68,8 @@ pub(crate) fn read(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Op
     let nemesis = std::mem::take(&mut passed.nemesis);
     let positions = nemesis.positions(&[], |at: &u32| *at);
     let faults = nemesis.into_faults(&text, clock, positions);
-    Some(Ok(KafkaFile { history, format, clock, faults, notes: passed.notes(&text) }))
+    let unknown_fields = passed.unknown_fields.located(&text);
+    Some(Ok(KafkaFile { history, format, clock, faults, unknown_fields, notes: passed.notes(&text) }))
 }
 
 #[derive(Default)]
@@ -98,6 +101,8 @@ struct Fields<'b> {
     time: Option<Cursor<'b>>,
     seeks: Option<Cursor<'b>>,
     rebalances: Option<Cursor<'b>>,
+    /// The names of the fields that may change the verdict.
+    unknown: Vec<Vec<u8>>,
 }
 
 impl<'b> Reader<'b> {
@@ -119,7 +124,12 @@ impl<'b> Reader<'b> {
                     b"time" => &mut fields.time,
                     b"seek-to-beginning?" => &mut fields.seeks,
                     b"rebalance-log" => &mut fields.rebalances,
-                    _ => return cursor.skip(),
+                    _ => {
+                        if !is_harmless(name) && fields.unknown.len() <= NAMES_MAX {
+                            fields.unknown.push(name.to_vec());
+                        }
+                        return cursor.skip();
+                    }
                 };
                 if field.replace(cursor.clone()).is_some() {
                     let what = format!("the key {} is twice in the map", String::from_utf8_lossy(name));
@@ -195,6 +205,10 @@ impl<'b> Reader<'b> {
             invoked: Moment { event: self.history.events.len() as u32, line: self.line, time },
             completed: None,
         };
+        // These are the operations whose fields could be conditions or answers.
+        if matches!(f, "send" | "poll" | "txn" | "assign" | "subscribe") {
+            fields.unknown.iter().for_each(|name| self.passed.unknown_fields.add(at, name));
+        }
         self.read_arguments(&mut told, fields)?;
         let index = if outcome.is_some() { self.complete(at, told)? } else { self.invoke(at, told)? };
         self.history.events.push(index as u32);

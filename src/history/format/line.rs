@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use crate::history::format::clock::FileClock;
 use crate::history::format::edn::Cursor;
-use crate::history::format::names::{Form, Values};
+use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::natural as natural_of;
+use crate::history::format::operation_kind::OperationKind;
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::{Skipped, SkippedKind};
 use crate::history::value;
@@ -75,7 +76,7 @@ impl<'b> Line<'b> {
         clock: &mut FileClock,
         passed: &mut Skipped,
     ) -> Result<Line<'b>, Bad> {
-        let mut line = Line::default();
+        let (mut line, start) = (Line::default(), cursor.at());
         let (mut seen, mut unknown) = (0u32, Vec::new());
         cursor.pass();
         while let Some(next) = cursor.peek()?.filter(|&next| next != b'}') {
@@ -109,6 +110,12 @@ impl<'b> Line<'b> {
                 Some(_) => passed.note_once(at, format!("passed over the key {key} of the header")),
                 None => passed.add(at, SkippedKind::Key, key.as_bytes()),
             }
+            if line.is_checked() {
+                passed.unknown_fields.add(at, key.as_bytes());
+            }
+        }
+        for key in line.unused_keys().filter(|_| line.is_checked()) {
+            passed.unknown_fields.add(start, key.as_bytes());
         }
         if cursor.peek()?.is_none() {
             return Err(cursor.wrong("a key in quotes, or `}`"));
@@ -154,6 +161,33 @@ impl<'b> Line<'b> {
             "producers" => of(17, truth(cursor).map(|truth| self.has_producers = truth)),
             _ => of(UNKNOWN, cursor.skip()),
         }
+    }
+
+    /// Whether it is an operation that a model checks.
+    fn is_checked(&self) -> bool {
+        self.version.is_none() && !self.is_of_workload()
+    }
+
+    /// The keys with a value that only other operations use, such as the `from` of a `put`.
+    fn unused_keys(&self) -> impl Iterator<Item = &'static str> {
+        let (f, is_of_log) = (self.f.as_deref().unwrap_or_default(), self.is_of_log());
+        let kind = OperationKind::parse(f.as_bytes());
+        let (is_cas, is_log_read) = (kind == Some(OperationKind::Cas), is_of_log && f == "read");
+        // The history of a run has the offset of each write.
+        let is_write =
+            is_cas || matches!(kind, Some(OperationKind::Put | OperationKind::Write | OperationKind::Remove));
+        let has = |form: Option<Form>| form.is_some_and(|form| form != NOTHING);
+        let keys = [
+            ("value", has(self.value) && (is_cas || is_of_log)),
+            ("from", has(self.from) && !is_cas && !is_log_read),
+            ("to", has(self.to) && !is_cas),
+            ("found", has(self.found) && !is_cas && kind != Some(OperationKind::Contains)),
+            ("values", self.values.is_some() && f != "append" && !is_log_read),
+            ("offset", self.offset.is_some() && f != "append" && !is_write),
+            ("end", self.end.is_some() && f != "tail"),
+            ("next", self.next.is_some() && !is_log_read),
+        ];
+        keys.into_iter().filter_map(|(key, is_unused)| is_unused.then_some(key))
     }
 
     /// Whether it is an operation that the author of a server has written.

@@ -32,7 +32,7 @@
 //!
 //! `f` is one of read, write, cas; get, put, append, delete; enqueue, dequeue; add, remove, contains (with `found`: true or false);
 //! acquire, release. `value` is what was written, or what was found; of a `read` that found a whole set, an array. A `cas` that is `ok` and
-//! `found` something other than `from` changed nothing. Unknown fields are ignored, and a note names them. The lines may stand in an
+//! `found` something other than `from` changed nothing. An unknown field keeps a history from passing. The lines may stand in an
 //! array as well. With `"f":"workload"`, a line has an `operation` of a server's own workload and its `description`; no model checks it.
 
 use std::fmt::Write;

@@ -62,6 +62,7 @@ mod refusals;
 pub(crate) mod skipped;
 mod text;
 pub(crate) mod times;
+pub(crate) mod unknown_fields;
 pub(crate) mod workload;
 
 pub use allowance::Allowance;

@@ -4,6 +4,7 @@ use crate::history::availability::Attempt;
 use crate::history::format::meanings::Meanings;
 use crate::history::format::nemesis::Nemesis;
 use crate::history::format::parse_error::Bad;
+use crate::history::format::unknown_fields::UnknownFields;
 use crate::history::format::{ParseError, ParseErrorKind};
 
 /// The skipped parts of a file, and notes about words with more than one possible meaning.
@@ -13,6 +14,8 @@ pub struct Skipped {
     notes: Vec<Bad>,
     /// The first place of an unknown field, and the names of such fields.
     fields: Option<(usize, Vec<Box<[u8]>>)>,
+    /// The fields that may change the verdict.
+    pub(super) unknown_fields: UnknownFields,
     pub(super) nemesis: Nemesis,
     pub(super) meanings: Meanings,
     /// The stamp of the return of each [`Failed`](crate::history::objects::Failed) operation.

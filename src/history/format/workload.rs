@@ -18,6 +18,7 @@ use crate::history::format::operation_kind::Kind;
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind, newlines};
 use crate::history::format::skipped::{Skipped, SkippedKind};
 use crate::history::format::times::{self, Times};
+use crate::history::format::unknown_fields::{NAMES_MAX, is_harmless};
 use crate::history::format::{Format, Hints, Order, jepsen_log};
 use crate::history::name::Name;
 use crate::history::objects::{Clock, Names};
@@ -69,7 +70,17 @@ fn read_text(text: &[u8], hints: &Hints, kept: Fields, allowance: &Allowance<'_>
     let nemesis = std::mem::take(&mut passed.nemesis);
     let positions = nemesis.positions(&[], |at: &u32| *at);
     let faults = nemesis.into_faults(text, clock, positions);
-    Ok(Recorded { operations, events, values: reader.values, format, clock, faults, notes: passed.notes(text) })
+    let unknown_fields = passed.unknown_fields.located(text);
+    Ok(Recorded {
+        operations,
+        events,
+        values: reader.values,
+        format,
+        clock,
+        faults,
+        notes: passed.notes(text),
+        unknown_fields,
+    })
 }
 
 struct Reader<'b> {
@@ -108,6 +119,8 @@ struct Entry {
     f: Option<Name>,
     value: Option<Form>,
     fields: Vec<(Name, Form)>,
+    /// The names of the fields that are not kept, and that may change the verdict.
+    unknown: Vec<Vec<u8>>,
     time: Option<u64>,
     returned: Option<u64>,
     is_final: bool,
@@ -136,7 +149,9 @@ impl<'b> Reader<'b> {
                     }
                     (b"invoked", true) => entry.time = clock.time(cursor)?,
                     (b"returned", true) => entry.returned = clock.time(cursor)?,
-                    (b"outcome", true) => entry.kind = Some(outcome(cursor)?),
+                    (b"outcome", true) => self.read_outcome(cursor, &mut entry)?,
+                    // Only in events do these fields have a meaning.
+                    (b"type" | b"time", true) => self.read_other(name, cursor, &mut entry, passed)?,
                     _ => self.read_field(name, cursor, &mut entry, passed)?,
                 }
                 Ok(())
@@ -163,6 +178,7 @@ impl<'b> Reader<'b> {
                 entry.value = Some(self.values.token(String::from_utf8_lossy(cursor.rest()).trim()));
             } else if cursor.peek()?.is_some() {
                 entry.value = Some(cursor.form(&mut self.values)?);
+                self.read_error(cursor, &mut entry);
             }
             self.keep(at, entry, passed)?;
         }
@@ -189,22 +205,60 @@ impl<'b> Reader<'b> {
                 std::mem::replace(&mut entry.time, time).is_some()
             }
             b"final?" | b"final" => std::mem::replace(&mut entry.is_final, *cursor.word()? == *b"true"),
-            _ if self.kept == Fields::All => {
-                let name = self.values.names.name(&String::from_utf8_lossy(name));
-                entry.fields.push((name, cursor.form(&mut self.values)?));
-                false
-            }
             _ => {
-                if !matches!(name, b"index" | b"error" | b"exception") {
-                    passed.add(start.at(), SkippedKind::Key, name);
-                }
-                cursor.skip()?;
+                self.read_other(name, cursor, entry, passed)?;
                 false
             }
         };
         let twice =
             || ParseErrorKind::Twice { what: format!("the key {} is twice in the map", String::from_utf8_lossy(name)) };
         if is_repeated { Err(Bad { at: start.at(), wrong: twice() }) } else { Ok(()) }
+    }
+
+    /// Reads a field that only a model of the user can understand.
+    fn read_other(
+        &mut self,
+        name: &[u8],
+        cursor: &mut Cursor<'_>,
+        entry: &mut Entry,
+        passed: &mut Skipped,
+    ) -> Result<(), Bad> {
+        if self.kept == Fields::All {
+            let name = self.values.names.name(&String::from_utf8_lossy(name));
+            entry.fields.push((name, cursor.form(&mut self.values)?));
+            return Ok(());
+        }
+        if !matches!(name, b"index" | b"error" | b"exception") {
+            passed.add(cursor.at(), SkippedKind::Key, name);
+        }
+        if !is_harmless(name) && entry.unknown.len() <= NAMES_MAX {
+            entry.unknown.push(name.to_vec());
+        }
+        cursor.skip()
+    }
+
+    /// Keeps the rest of a log's line as the field `error`: as a value if it is one, and else as a text.
+    fn read_error(&mut self, mut cursor: Cursor<'_>, entry: &mut Entry) {
+        let text = cursor.rest().trim_ascii();
+        if self.kept == Fields::All && !text.is_empty() {
+            let value = cursor.form(&mut self.values).ok().filter(|_| cursor.rest().trim_ascii().is_empty());
+            let error = value.unwrap_or_else(|| self.values.text(&String::from_utf8_lossy(text)));
+            entry.fields.push((self.values.names.name("error"), error));
+        }
+    }
+
+    /// Reads the outcome of a line of `jsonl`. A model of the user gets the two special ones as a field.
+    fn read_outcome(&mut self, cursor: &mut Cursor<'_>, entry: &mut Entry) -> Result<(), Bad> {
+        let mut after = cursor.clone();
+        let (kind, word) = match (&*after.word()?, self.kept) {
+            (b"refused", Fields::All) => (Kind::Fail, "refused"),
+            (b"unreadable", Fields::All) => (Kind::Ok, "unreadable"),
+            _ => return outcome(cursor).map(|kind| entry.kind = Some(kind)),
+        };
+        cursor.skip()?;
+        entry.kind = Some(kind);
+        entry.fields.push((self.values.names.name("outcome"), self.values.text(word)));
+        Ok(())
     }
 
     fn is_nemesis(&self, entry: &Entry) -> bool {
@@ -227,6 +281,7 @@ impl<'b> Reader<'b> {
             return Ok(());
         }
         let missing = |what| Bad { at, wrong: ParseErrorKind::Missing { what } };
+        entry.unknown.iter().for_each(|name| passed.unknown_fields.add(at, name));
         let is_of_line = self.format == Format::Lines;
         let kind = entry.kind.ok_or_else(|| missing(if is_of_line { "outcome" } else { ":type" }))?;
         let f = entry.f.or_else(|| matches!(value, Form::Row(..)).then(|| self.values.names.name("txn")));

@@ -15,6 +15,17 @@ pub(crate) struct Judgement {
     pub ruled_out: Vec<Level>,
     /// Sentences that say more about the verdict, such as the limits of a pass.
     pub remarks: Vec<String>,
+    /// The longest valid order of each key, by a model of the user.
+    pub orders: Vec<KeyOrder>,
+}
+
+/// An order of the operations of one key. The states are in words.
+#[derive(Debug)]
+pub(crate) struct KeyOrder {
+    /// Each operation by its index, with the state after it.
+    pub steps: Vec<(usize, String)>,
+    /// The first operation that no order explains, with the state before it.
+    pub wrong: Option<(usize, String)>,
 }
 
 /// An anomaly with its evidence.

@@ -5,6 +5,7 @@
 
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::nemesis::Fault;
+use crate::history::format::unknown_fields::UnknownField;
 use crate::history::format::{Format, ParseError, ParseErrorKind};
 use crate::history::name::Name;
 use crate::history::objects::Clock;
@@ -24,6 +25,8 @@ pub(crate) struct Recorded {
     pub clock: Clock,
     pub faults: Vec<Fault>,
     pub notes: Vec<ParseError>,
+    /// The fields that the reader has not kept, and that may change the verdict.
+    pub unknown_fields: Vec<UnknownField>,
 }
 
 /// An invocation with its completion.
