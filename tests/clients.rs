@@ -23,7 +23,7 @@
 //! | `mixed.rs` | one quorum of our nodes and Kafka's Raft test servers |
 //! | `namespaces.rs` | a network of packets, which are lost; the guide for three machines |
 //! | `alerts.rs` | the shipped Prometheus rules, on the metrics of real nodes |
-//! | `browser.rs` | the page of a run, in a browser |
+//! | `browser.rs`, `navigation.rs` | the pages of runs, histories and sweeps, in a browser |
 //!
 //! The tests download pinned versions of the clients once, to `target/clients`. Those with lost packets need root, `ip`
 //! and `nft`.
@@ -53,6 +53,8 @@ mod lookout;
 mod mixed;
 #[path = "clients/namespaces.rs"]
 mod namespaces;
+#[path = "clients/navigation.rs"]
+mod navigation;
 #[path = "clients/programs.rs"]
 mod programs;
 #[path = "support/quorum.rs"]
@@ -148,7 +150,7 @@ fn cases() -> Vec<Case> {
     for (name, test) in voters::TESTS {
         cases.push(case(format!("{}_{name}", kafka.name), Some(kafka.tool()), true, Box::new(move || test(kafka))));
     }
-    for (name, test) in browser::tests() {
+    for (name, test) in browser::tests().into_iter().chain(navigation::tests()) {
         cases.push(case(name.into(), Some(Tool::Browser), false, Box::new(test)));
     }
     let alerts = Box::new(alerts::each_outage_raises_its_alerts);

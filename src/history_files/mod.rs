@@ -10,6 +10,7 @@ pub(crate) mod folders;
 pub(crate) mod initial_value;
 mod kafka;
 pub(crate) mod keys;
+mod left_out;
 mod model_cache;
 mod model_command;
 mod model_operations;

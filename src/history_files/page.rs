@@ -11,12 +11,15 @@ use crate::history::Outcome;
 use crate::history::explain::headline::capitalized;
 use crate::history::explain::steps::Steps;
 use crate::history::format::nemesis::Fault;
+use crate::history::format::origins::FileLines;
 use crate::history::objects::Failed;
+use crate::history::topics::recorded::Moment;
 use crate::history_files::availability::Timed;
 use crate::history_files::check::{Options, Verdict};
 use crate::history_files::conflict::CoreOperation;
 use crate::history_files::files::CheckedFile;
 use crate::history_files::keys::KeyConflict;
+use crate::history_files::left_out::ShownLeftOut;
 use crate::history_files::order;
 use crate::report::content::{KeyMarks, Report};
 use crate::report::history_page::{self, Judged, Listed};
@@ -30,14 +33,14 @@ pub(crate) struct Heading {
     pub replay: String,
 }
 
-/// The operations of a page: a range, others that explanations name, and then the failed ones that they name.
+/// The operations of a page: a range, others that explanations name, and then those that the history leaves out.
 struct Excerpt<'f> {
     file: &'f CheckedFile,
     /// Indexes in the history, ascending.
     indexes: Vec<usize>,
     /// The indexes without a gap among them.
     range: Range<usize>,
-    failed: Vec<(Failed, &'f CoreOperation)>,
+    left_out: ShownLeftOut<'f>,
 }
 
 /// The page. A signal ends the search for its orders.
@@ -81,13 +84,16 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
         plots: plots.map(|plots| plots.listing_only(excerpt.times(&listing))),
         leads: file.remarks().iter().map(|sentence| (capitalized(sentence), None)).collect(),
         keys: excerpt.marks(&listing),
+        lines: excerpt.lines(),
         answers: excerpt.indexes.iter().enumerate().filter_map(long_answer).collect(),
         ..Report::default()
     };
-    let failed = excerpt.failed.iter().filter_map(|(failed, times)| listing.failed(failed, times.returned));
-    let operations = excerpt.indexes.iter().map(|&index| listing.operation(index)).chain(failed).collect();
-    let listed = Listed { operations, conflict, failed: excerpt.failed.len() };
-    history_page::page(judged, &listing, listed, rest.with_steps(steps))
+    let left_out = excerpt.left_out.iter().filter_map(|operation| listing.left_out(operation));
+    let operations = excerpt.indexes.iter().map(|&index| listing.operation(index)).chain(left_out).collect();
+    let listed = Listed { operations, conflict, left_out: excerpt.left_out.iter().count() };
+    let is_whole = subject.log.is_empty() && excerpt.indexes.len() == listing.len();
+    let rest = rest.with_steps(steps).with_changes(subject.objects.as_deref().filter(|_| is_whole));
+    history_page::page(judged, &listing, listed, rest)
 }
 
 fn listing_of(file: &CheckedFile) -> Listing<'_> {
@@ -113,16 +119,19 @@ impl<'f> Excerpt<'f> {
         let conflicts = || file.keys.violated.iter().filter_map(|key| key.conflict.as_ref());
         let last_answer = core.iter().filter(|operation| operation.index.is_some()).max_by_key(|it| it.returned);
         let free_bytes = bytes_max.saturating_sub(PROGRAM_BYTES + file.kept_bytes * COPIES);
-        let range = range_around(listing, last_answer.and_then(|operation| operation.index).unwrap_or(0), free_bytes);
-        let mut excerpt = Excerpt { file, indexes: Vec::new(), range: range.clone(), failed: Vec::new() };
+        let middle = last_answer.and_then(|operation| operation.index).unwrap_or(0);
+        let mut left_out = ShownLeftOut::of(file);
+        let left_out_bytes = left_out.share_of(free_bytes, listing);
+        let range = range_around(listing, middle, free_bytes - left_out_bytes);
+        let left_out_max = ((left_out_bytes / BYTES_PER_OPERATION) as usize).max(OPERATIONS_MIN);
+        left_out.add_around(listing, &range, middle, left_out_max);
+        let mut excerpt = Excerpt { file, indexes: Vec::new(), range: range.clone(), left_out };
         let named = conflicts().flat_map(|conflict| &conflict.core).chain(core);
         let mut others = BTreeSet::from_iter(named.filter_map(|operation| operation.index));
         others.extend(file.further_findings().iter().flat_map(|finding| &finding.operations));
-        for conflict in conflicts() {
-            for &(place, failed) in &conflict.failed {
-                others.extend(excerpt.index_in_log(&failed));
-                excerpt.failed.extend(file.subject.log.is_empty().then_some((failed, &conflict.core[place])));
-            }
+        for (_, failed) in conflicts().flat_map(|conflict| &conflict.failed) {
+            others.extend(excerpt.index_in_log(failed));
+            excerpt.left_out.add(failed);
         }
         excerpt.indexes.extend(others.range(..range.start));
         excerpt.indexes.extend(range.clone().chain(others.range(range.end..).copied()));
@@ -143,7 +152,7 @@ impl<'f> Excerpt<'f> {
     fn numbers(&self, core: &[CoreOperation], failed: &[(usize, Failed)]) -> Vec<(usize, String)> {
         let of_failed = |(_, failed): &(usize, Failed)| match self.index_in_log(failed) {
             Some(index) => self.number(index),
-            None => Some(self.indexes.len() + self.failed.iter().position(|(other, _)| other == failed)?),
+            None => Some(self.indexes.len() + self.left_out.place_of(failed)?),
         };
         let number = |(place, operation): (usize, &CoreOperation)| {
             let number = match operation.index {
@@ -153,6 +162,13 @@ impl<'f> Excerpt<'f> {
             Some((number?, operation.told.clone()))
         };
         core.iter().enumerate().filter_map(number).collect()
+    }
+
+    /// The lines of the file in which each operation of the page is invoked and completed.
+    fn lines(&self) -> Vec<(u32, u32)> {
+        let of_history = self.indexes.iter().map(|&index| lines_of(self.file, index).unwrap_or_default());
+        let all = of_history.chain(self.left_out.iter().map(|operation| operation.lines));
+        all.map(|FileLines { invoked, completed }| (invoked, completed)).collect()
     }
 
     fn steps(&self, core: &[CoreOperation], options: &Options, interrupted: &AtomicBool) -> Steps {
@@ -177,19 +193,20 @@ impl<'f> Excerpt<'f> {
             let operations = self.numbers(&conflict.core, &conflict.failed).into_iter().map(|(number, _)| number);
             (capitalized(&conflict.message), Vec::from_iter(operations))
         };
-        let mut all = listing.keys(&|index| self.number(index));
-        for conflict in keys.violated.iter().filter_map(|key| key.conflict.as_ref()).filter(|it| !it.failed.is_empty())
-        {
-            listing::join_key(&mut all, &further(conflict).1);
-        }
         let findings = self.file.further_findings().iter();
         let of_workload = findings.map(|finding| (capitalized(&finding.message), numbers(&finding.operations)));
-        KeyMarks {
+        let mut marks = KeyMarks {
             further: keys.further().map(further).chain(of_workload).collect(),
             violated: keys.violated.iter().flat_map(|violated| numbers(&violated.key.operations)).collect(),
             undecided: keys.undecided.iter().flat_map(|(key, _)| numbers(&key.operations)).collect(),
-            all,
+            all: listing.keys(&|index| self.number(index)),
+        };
+        self.left_out.join_keys(&mut marks, self.indexes.len());
+        for conflict in keys.violated.iter().filter_map(|key| key.conflict.as_ref()).filter(|it| !it.failed.is_empty())
+        {
+            listing::join_key(&mut marks.all, &further(conflict).1);
         }
+        marks
     }
 
     /// The faults until the end of the excerpt.
@@ -215,6 +232,22 @@ impl<'f> Excerpt<'f> {
             format!("The page has {shown} of the {count} operations, {which}. With more --memory, it has more.")
         })
     }
+}
+
+/// The lines of the operation with this index in the file's listing.
+fn lines_of(file: &CheckedFile, index: usize) -> Option<FileLines> {
+    let of_moments = |invoked: Moment, completed: Option<Moment>| FileLines {
+        invoked: invoked.line,
+        completed: completed.map_or(0, |moment| moment.line),
+    };
+    if let Some(kafka) = &file.kafka {
+        return kafka.history.operations.get(index).map(|it| of_moments(it.invoked, it.completed));
+    }
+    if let Some(workload) = &file.workload {
+        return workload.history.operations.get(index).map(|it| of_moments(it.invoked, it.completed));
+    }
+    let origins = &file.unchecked.origins;
+    if file.subject.log.is_empty() { origins.entries.get(index) } else { origins.log.get(index) }.copied()
 }
 
 /// The widest range around an operation that fits into this memory.

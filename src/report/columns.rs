@@ -22,6 +22,7 @@ use crate::history::objects::Clock;
 use crate::report::appearance::{self, Subkind};
 use crate::report::availability::measured::Measured;
 use crate::report::chances::Chances;
+use crate::report::changes::Changes;
 use crate::report::content::KeyMarks;
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
@@ -106,6 +107,10 @@ struct PageData<'a> {
     keys: &'a KeyMarks,
     order: &'a [(usize, String)],
     stops: &'a [(usize, String, String)],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    changes: Option<&'a Changes>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    lines: &'a [(u32, u32)],
     answers: &'a [(usize, String)],
     #[serde(rename = "isAboutConflict")]
     is_about_conflict: bool,
@@ -406,6 +411,8 @@ impl Table {
             keys: &report.keys,
             order: &report.order,
             stops: &report.stops,
+            changes: report.changes.as_ref(),
+            lines: &report.lines,
             answers: &report.answers,
             is_about_conflict: report.is_about_conflict,
             availability: report.availability.as_ref(),

@@ -6,10 +6,11 @@ use serde::Serialize;
 
 use crate::history::explain::steps::Steps;
 use crate::history::format::nemesis;
-use crate::history::objects::Clock;
+use crate::history::objects::{Clock, ObjectHistory};
 use crate::ids::Offset;
 use crate::report::availability::measured::Measured;
 use crate::report::chances::Chances;
+use crate::report::changes::Changes;
 use crate::report::listing::Keys;
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
@@ -41,6 +42,8 @@ pub struct Report<'a> {
     pub(crate) waits: Vec<Waiter>,
     /// The times in the file of a history, by [`Operation::places`].
     pub(crate) stamps: &'a [u64],
+    /// The lines of a history's file in which each operation is invoked and completed; 0 is none.
+    pub(crate) lines: Vec<(u32, u32)>,
     /// The faults of a history without events.
     pub(crate) faults: &'a [nemesis::Fault],
     /// The sentences below the heading, each with the event to look at where there is one.
@@ -56,6 +59,8 @@ pub struct Report<'a> {
     pub(crate) order: Vec<(usize, String)>,
     /// The wrong answers at which the orders of keys end: the operation, the state before it, and a sentence.
     pub(crate) stops: Vec<(usize, String, String)>,
+    /// `None` unless the words of some states are abridged.
+    pub(crate) changes: Option<Changes>,
     /// The answers that the words of their operations abridge.
     pub(crate) answers: Vec<(usize, String)>,
     /// Whether the violation of a run is its conflict. The event of the violation may then come long after the wrong answer.
@@ -93,6 +98,7 @@ impl Default for Report<'_> {
             focus: None,
             waits: Vec::new(),
             stamps: &[],
+            lines: Vec::new(),
             faults: &[],
             leads: Vec::new(),
             names: None,
@@ -101,6 +107,7 @@ impl Default for Report<'_> {
             keys: KeyMarks::default(),
             order: Vec::new(),
             stops: Vec::new(),
+            changes: None,
             answers: Vec::new(),
             is_about_conflict: false,
             availability: None,
@@ -115,5 +122,13 @@ impl Report<'_> {
     pub(crate) fn with_steps(self, mut steps: Steps) -> Self {
         let stops = steps.stops.drain(..).map(|stop| (stop.operation, stop.state, stop.sentence)).collect();
         Report { stops, order: steps.into_order(), ..self }
+    }
+
+    /// Lets a reader expand the long states of the orders. The page must have all operations of this history, if there is one.
+    pub(crate) fn with_changes(self, history: Option<&ObjectHistory>) -> Self {
+        let of_stops = self.stops.iter().map(|(_, state, _)| state.as_str());
+        let states = self.order.iter().map(|(_, state)| state.as_str()).chain(of_stops);
+        let changes = history.and_then(|history| Changes::of(history, states));
+        Report { changes, ..self }
     }
 }

@@ -38,15 +38,15 @@ pub(crate) struct Listed {
     pub operations: Vec<Operation>,
     /// The operations that conflict, each with the part of its answer that its words lack.
     pub conflict: Vec<(usize, String)>,
-    /// How many of them are failed operations on objects.
-    pub failed: usize,
+    /// How many of them a history of objects leaves out.
+    pub left_out: usize,
 }
 
 /// The page of a history. `rest` has the parts that the other arguments do not give.
 pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, rest: Report<'_>) -> String {
-    let Listed { operations, conflict, failed } = listed;
+    let Listed { operations, conflict, left_out } = listed;
     let Subject { objects, log, .. } = judged.subject;
-    let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| left_out(history, failed));
+    let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| not_shown(history, left_out));
     let finding = Finding {
         verdict: judged.verdict.to_owned(),
         sentence: sentence(&judged, listing),
@@ -77,14 +77,14 @@ fn sentence(judged: &Judged<'_>, listing: &Listing<'_>) -> String {
     }
 }
 
-/// A note about operations that the importer left out. The page has `shown` of the failed ones all the same.
-fn left_out(history: &ObjectHistory, shown: usize) -> Option<(String, Option<usize>)> {
+/// A note about the operations that the importer left out, unless the page has all of them.
+fn not_shown(history: &ObjectHistory, shown: usize) -> Option<(String, Option<usize>)> {
     let Dropped { failed, silent } = history.dropped;
-    let (failed, other) = (failed.saturating_sub(shown as u64), if shown > 0 { "other " } else { "" });
+    let missing = (failed + silent).saturating_sub(shown as u64);
     let sentence = format!(
-        "The page does not show {other}failed operations, which never happened ({failed}), and reads without an answer ({silent})."
+        "The page lacks {missing} of the operations that failed or say nothing. With more --memory, it has more."
     );
-    (failed + silent > 0).then_some((sentence, None))
+    (missing > 0).then_some((sentence, None))
 }
 
 #[cfg(test)]
@@ -125,7 +125,7 @@ mod tests {
         let why = |place: usize, index: usize| told.get(place).filter(|_| listing.is_abridged(index)).cloned();
         let conflict = core.iter().enumerate().map(|(place, &index)| (index, why(place, index).unwrap_or_default()));
         let conflict = conflict.collect();
-        let page = page(judged, &listing, Listed { operations, conflict, failed: 0 }, Report::default());
+        let page = page(judged, &listing, Listed { operations, conflict, left_out: 0 }, Report::default());
         let (_, rest) = page.split_once("id=\"data\">").expect("data");
         serde_json::from_str(rest.split("</script>").next().expect("an end")).expect("JSON")
     }

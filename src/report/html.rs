@@ -90,12 +90,15 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 24] = [
+const SCRIPTS: [&str; 29] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/stretch.js"),
+    include_str!("page/lines.js"),
     include_str!("page/view.js"),
     include_str!("page/labels.js"),
+    include_str!("page/depths.js"),
+    include_str!("page/roster.js"),
     include_str!("page/lanes.js"),
     include_str!("page/density.js"),
     include_str!("page/captions.js"),
@@ -106,8 +109,10 @@ const SCRIPTS: [&str; 24] = [
     include_str!("page/finding.js"),
     include_str!("page/keys.js"),
     include_str!("page/choice.js"),
+    include_str!("page/states.js"),
     include_str!("page/order.js"),
     include_str!("page/subjects.js"),
+    include_str!("page/sweep.js"),
     include_str!("page/partitions.js"),
     include_str!("page/inspector.js"),
     include_str!("page/logs.js"),

@@ -8,8 +8,10 @@ use crate::history::explain::labels;
 use crate::history::explain::steps::Numbering;
 use crate::history::format::Subject;
 use crate::history::format::kafka::KafkaFile;
+use crate::history::format::operation_kind::Kind;
+use crate::history::format::origins::LeftOut;
 use crate::history::name::NIL;
-use crate::history::objects::{Clock, Failed, OPEN, ObjectHistory};
+use crate::history::objects::{Clock, OPEN, ObjectHistory};
 use crate::history::workload::recorded::Recorded;
 use crate::history::{self, topics};
 use crate::report::{Ending, Operation, finding};
@@ -130,20 +132,21 @@ impl<'a> Listing<'a> {
         Operation { client: format!("c{client}"), what, invoked: time(places.0), returned, ending, places }
     }
 
-    /// A failed operation on an object. It has no places, so its events are the last of their times.
-    pub fn failed(&self, failed: &Failed, returned: Option<u64>) -> Option<Operation> {
+    /// An operation that a history of objects leaves out. Without places, its events are the last of their times.
+    pub fn left_out(&self, operation: &LeftOut) -> Option<Operation> {
         let Source::Objects(history) = self.source else { return None };
-        let (client, what) =
-            (format!("c{}", failed.process), labels::of_object(history, &failed.as_entry()) + " not done");
-        let returned = Some(Instant(returned.unwrap_or(0).max(failed.invoked)));
-        Some(Operation {
-            client,
-            what,
-            invoked: Instant(failed.invoked),
-            returned,
-            ending: Ending::Failed,
-            places: (OPEN, OPEN),
-        })
+        let (ending, remark) = match operation.ending {
+            Kind::Ok => (Ending::Done, " (not checked)"),
+            Kind::Fail => (Ending::Failed, " not done"),
+            Kind::Info | Kind::Invoke => (Ending::Open, ""),
+        };
+        let places = operation.positions.unwrap_or((OPEN, OPEN));
+        let time = |place: u32, stamp: u64| Instant(self.times.get(place as usize).copied().unwrap_or(stamp));
+        let invoked = time(places.0, operation.invoked);
+        let end = operation.returned.map(|stamp| time(places.1, stamp).max(invoked));
+        let returned = end.or((ending != Ending::Open).then_some(invoked));
+        let (client, what) = (format!("c{}", operation.process), label_of_left_out(history, operation) + remark);
+        Some(Operation { client, what, invoked, returned, ending, places })
     }
 
     /// The answer of an operation whose words have only a part of it.
@@ -204,6 +207,16 @@ fn ending_of(outcome: topics::Ending) -> Ending {
 /// The beginning of words that are too long for a bar.
 fn abridged(words: &str) -> Option<String> {
     words.char_indices().nth(LABEL_CHARACTERS_MAX).map(|(end, _)| format!("{}…", &words[..end]))
+}
+
+/// The request of such an operation, after its key if it has one.
+fn label_of_left_out(history: &ObjectHistory, operation: &LeftOut) -> String {
+    if let Some(failed) = operation.failed.and_then(|index| history.failed.get(index as usize)) {
+        return labels::of_object(history, &failed.as_entry());
+    }
+    let key = (operation.key != NIL).then(|| format!("{}: ", history.values.text(operation.key)));
+    let element = operation.element.map(|element| format!(" {}", history.values.text(element)));
+    format!("{}{}{}", key.unwrap_or_default(), operation.deed.name(), element.unwrap_or_default())
 }
 
 /// The keys of a run, from the number and the key of each operation. Those without a key are on the log.

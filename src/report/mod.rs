@@ -29,6 +29,7 @@ mod appearance;
 pub(crate) mod availability;
 pub(crate) mod bench;
 pub(crate) mod chances;
+pub(crate) mod changes;
 pub(crate) mod columns;
 pub(crate) mod comparison;
 pub(crate) mod content;

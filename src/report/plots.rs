@@ -30,7 +30,7 @@ pub(crate) struct Plots {
     /// Whether a point stands for several operations.
     #[serde(rename = "isThinned")]
     is_thinned: bool,
-    /// The time that each of the `counts` covers.
+    /// The time that each of the `counts` covers, except for the last one, which ends with the plots.
     step: u64,
     /// For each ending, the number of operations that end in each step. One without an end counts at its invocation.
     counts: [Vec<u64>; ENDINGS],
@@ -80,7 +80,7 @@ impl Plots {
         let duration = end.0.saturating_sub(begin.0).max(1);
         let count = points.clone().count();
         let step = step_of(duration, count);
-        let steps = duration.div_ceil(step) as usize;
+        let steps = steps_in(duration, step);
         let mut plots = Plots {
             begin,
             from: begin.0.to_string(),
@@ -193,6 +193,13 @@ fn step_of(duration: u64, operations: usize) -> u64 {
     [power, 2 * power, 5 * power].into_iter().find(|&step| step >= least).unwrap_or(10 * power)
 }
 
+/// The number of steps. A rest below a quarter of a step joins the step before it: the last operation ends in that rest, and would
+/// make a high rate of it.
+fn steps_in(duration: u64, step: u64) -> usize {
+    let has_short_step = duration % step >= step.div_ceil(4);
+    (duration / step + u64::from(has_short_step)).max(1) as usize
+}
+
 /// The row of a latency on a logarithmic scale. Row 0 is for operations without an end.
 fn row_of(latency: u64) -> usize {
     let scaled = (u128::from(latency) + 1) << ROW_BITS;
@@ -233,6 +240,11 @@ mod tests {
         assert_eq!(plots.counts[0].iter().sum::<u64>(), 100_000);
         assert!(plots.is_thinned && plots.points.len() <= COLUMNS + 1, "{}", plots.points.len());
         assert!(plots.points.contains(&(50_001_000, 9_000, 0)));
+    }
+
+    #[test]
+    fn a_tiny_rest_is_no_step_of_its_own() {
+        assert_eq!([1_000, 1_001, 1_024, 1_025, 1_099].map(|duration| steps_in(duration, 100)), [10, 10, 10, 11, 11]);
     }
 
     #[test]

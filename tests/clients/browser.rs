@@ -295,7 +295,8 @@ fn shows_hostile_text() -> Result<(), Failed> {
     drive("hostile", &file, &desk)
 }
 
-fn desk(name: &str) -> Result<PathBuf, Failed> {
+/// An empty folder for a test.
+pub fn desk(name: &str) -> Result<PathBuf, Failed> {
     let desk = folder::of_this_run().join(name);
     let _ = fs::remove_dir_all(&desk);
     fs::create_dir_all(&desk)?;
@@ -307,7 +308,7 @@ fn drive(what: &str, file: &Path, desk: &Path) -> Result<(), Failed> {
 }
 
 /// The driver ends with 0 when all that it expects is so; its screenshots stay in the desk.
-fn run_driver(driver: &str, what: &str, file: &Path, desk: &Path) -> Result<(), Failed> {
+pub fn run_driver(driver: &str, what: &str, file: &Path, desk: &Path) -> Result<(), Failed> {
     let output = Tool::Browser.program(driver).arg(what).arg(file).arg(desk).output()?;
     match output.status.success() {
         true => Ok(()),

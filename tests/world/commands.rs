@@ -100,8 +100,7 @@ fn a_history_becomes_a_page() {
         let answer = desk.call(&["report", name]);
         assert_eq!((answer.code, answer.stdout), (0, format!("{name}.html\n")), "{}", answer.stderr);
         let page = desk.read(&format!("{name}.html"));
-        let says_what_is_left_out = page.contains("The page does not show failed operations");
-        assert_eq!(says_what_is_left_out, name == "registers.hist", "{name}");
+        assert!(!page.contains("operations that failed or say nothing"), "{name} has all of them");
         assert!(
             page.contains(sentence),
             "{name}: {}",

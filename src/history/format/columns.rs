@@ -15,17 +15,21 @@
 //! The hash of no value is 0. Each value changes it to `(rotate_left(hash, 5) ^ value) * 0x517cc1b727220a95`, in 64
 //! bits, with or without a sign.
 
-use crate::history::Model;
+use std::collections::BTreeMap;
+
 use crate::history::format::allowance::Allowance;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::intervals::{BYTES_PER_INTERVAL, Interval, place};
 use crate::history::format::names::{NOTHING, Values};
 use crate::history::format::number::integer;
+use crate::history::format::operation_kind::{self, Kind};
+use crate::history::format::origins::{FileLines, LeftOut, LineCounter, Origins};
 use crate::history::format::pair::{Keys, initial_of};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::prefix::{BYTES_PER_ROW, OperationKind, Row, operations};
 use crate::history::format::{Dialect, Subject};
 use crate::history::objects::{Action, Clock, ObjectHistory};
+use crate::history::{Model, Operation};
 
 /// Reads a file; also how many operations were asked for.
 pub fn read<'b>(
@@ -33,10 +37,11 @@ pub fn read<'b>(
     model: Option<Model>,
     dialect: &Dialect,
     allowance: &'b Allowance<'b>,
+    origins: &mut Origins,
 ) -> Result<(Subject, u64), Bad> {
     let mut cursor = Cursor::new(bytes, 0, Syntax::Edn, allowance);
     let (mut registers, mut rows) = (Registers::new(), Vec::new());
-    let mut count = 0;
+    let (mut count, mut counter) = (0, LineCounter::new(bytes));
     while cursor.peek()?.is_some() {
         count += 1;
         cursor.allow(rows.len() * BYTES_PER_ROW + registers.kept_bytes())?;
@@ -49,12 +54,13 @@ pub fn read<'b>(
         if returned.is_some_and(|returned| returned < invoked) {
             return Err(Bad { at, wrong: ParseErrorKind::Backwards });
         }
-        let times = Times { process, invoked, returned };
+        let times = Times { process, invoked, returned, lines: FileLines::single(counter.line_at(at)) };
         cursor.peek()?;
         let (column, token) = (cursor.at(), cursor.token());
         let is_log = matches!(token, b"a" | b"t");
         if is_log && registers.intervals.is_empty() && registers.is_unused() {
             rows.push(log_row(&mut cursor, at, token, &times)?);
+            origins.log.push(times.lines);
         } else if !is_log && rows.is_empty() {
             registers.row(&mut cursor, column, token, &times)?;
         } else {
@@ -65,17 +71,31 @@ pub fn read<'b>(
     if !rows.is_empty() {
         let log_model = Some(of_model(model, &[Model::Log, Model::Producer], "append")?);
         let log = operations(&rows, allowance)?;
+        add_lines_of_reads(&mut origins.log, &log);
         return Ok((Subject { log, log_model, ..Subject::default() }, count));
     }
     let model = of_model(model, &[Model::CasRegister, Model::Register, Model::Kv], "write")?;
-    Ok((registers.history(model, dialect)?.into(), count))
+    Ok((registers.history(model, dialect, origins)?.into(), count))
 }
 
-/// When an operation was, and whose.
+/// The operations after those of the rows are reads that the hash of a tail revealed. Each has the line of that tail.
+fn add_lines_of_reads(lines: &mut Vec<FileLines>, log: &[Operation]) {
+    let (of_rows, reads) = log.split_at(lines.len());
+    let call = |operation: &Operation| (operation.client, operation.invoked);
+    let mut of_calls = BTreeMap::new();
+    of_calls.extend(reads.iter().map(|read| (call(read), FileLines::default())));
+    for (operation, own) in of_rows.iter().zip(&*lines) {
+        of_calls.entry(call(operation)).and_modify(|found| *found = *own);
+    }
+    lines.extend(reads.iter().map(|read| of_calls[&call(read)]));
+}
+
+/// When an operation was, whose it is, and where it stands.
 struct Times {
     process: u32,
     invoked: u64,
     returned: Option<u64>,
+    lines: FileLines,
 }
 
 struct Registers {
@@ -83,6 +103,9 @@ struct Registers {
     values: Values,
     keys: Keys,
     intervals: Vec<Interval>,
+    /// The lines of the intervals.
+    lines: Vec<FileLines>,
+    left_out: Vec<LeftOut>,
 }
 
 impl Registers {
@@ -92,11 +115,14 @@ impl Registers {
             values: Values::default(),
             keys: Keys::default(),
             intervals: Vec::new(),
+            lines: Vec::new(),
+            left_out: Vec::new(),
         }
     }
 
     fn kept_bytes(&self) -> usize {
-        self.values.kept_bytes() + self.intervals.len() * BYTES_PER_INTERVAL
+        let origins = size_of_val(&self.lines[..]) + size_of_val(&self.left_out[..]);
+        self.values.kept_bytes() + self.intervals.len() * BYTES_PER_INTERVAL + origins
     }
 
     fn is_unused(&self) -> bool {
@@ -115,7 +141,8 @@ impl Registers {
         };
         let (action, a, b) = match kind {
             b"r" if is_open || b == SILENT => {
-                self.history.dropped.silent += 1;
+                let ending = if is_open { Kind::Info } else { Kind::Ok };
+                self.leave_out(operation_kind::OperationKind::Read, ending, key, times);
                 return Ok(());
             }
             b"r" => (Action::Read, name(a), NOTHING),
@@ -124,7 +151,7 @@ impl Registers {
             b"c" | b"u" => (Action::Cas, name(a), name(b)),
             // It compared with some value, but it may never have happened.
             b"f" if is_open => {
-                self.history.dropped.silent += 1;
+                self.leave_out(operation_kind::OperationKind::Cas, Kind::Info, key, times);
                 return Ok(());
             }
             b"f" => (Action::Refused, name(a), name(b)),
@@ -135,13 +162,35 @@ impl Registers {
         let key = self.keys.key(self.values.name_of(key), &self.values, &mut self.history.keys);
         let returned = times.returned.filter(|_| !is_open && kind != b"u");
         self.intervals.push(Interval { action, a, b, key, process: times.process, invoked: times.invoked, returned });
+        self.lines.push(times.lines);
         Ok(())
     }
 
-    fn history(mut self, model: Model, dialect: &Dialect) -> Result<ObjectHistory, Bad> {
+    /// Counts and keeps an operation that says nothing.
+    fn leave_out(&mut self, deed: operation_kind::OperationKind, ending: Kind, key: i64, times: &Times) {
+        let &Times { process, invoked, returned, lines } = times;
+        let key = self.values.token(&key.to_string());
+        let (key, element, failed, positions) = (self.values.name_of(key), None, None, None);
+        self.history.dropped.silent += 1;
+        self.left_out.push(LeftOut {
+            deed,
+            ending,
+            key,
+            element,
+            failed,
+            process,
+            invoked,
+            returned,
+            positions,
+            lines,
+        });
+    }
+
+    fn history(mut self, model: Model, dialect: &Dialect, origins: &mut Origins) -> Result<ObjectHistory, Bad> {
         self.history.model = model;
         self.history.initial = initial_of(model, dialect, Syntax::Edn, &mut self.values)?;
-        place(&mut self.history, &self.intervals);
+        origins.place(&self.lines, &place(&mut self.history, &self.intervals));
+        origins.left_out = self.left_out;
         self.history.values = self.values.names;
         Ok(self.history)
     }

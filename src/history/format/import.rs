@@ -13,6 +13,7 @@ use crate::history::format::meanings::{Ambiguous, Reading};
 use crate::history::format::names::Values;
 use crate::history::format::nemesis::Fault;
 use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::origins::{self, Origins};
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
 use crate::history::format::recording::Recording;
 use crate::history::format::skipped::Skipped;
@@ -38,6 +39,7 @@ pub(crate) struct Unchecked {
     pub is_log_untimed: bool,
     pub ambiguous: Ambiguous,
     pub fields: Vec<UnknownField>,
+    pub origins: Origins,
 }
 
 impl Unchecked {
@@ -45,7 +47,8 @@ impl Unchecked {
         let (failed_returns, attempts) = (take(&mut passed.failed_returns), take(&mut passed.attempts));
         let ambiguous = take(&mut passed.meanings.ambiguous);
         let fields = passed.unknown_fields.located(bytes);
-        Unchecked { failed_returns, attempts, ambiguous, fields, ..Unchecked::default() }
+        let origins = take(&mut passed.origins);
+        Unchecked { failed_returns, attempts, ambiguous, fields, origins, ..Unchecked::default() }
     }
 }
 
@@ -74,6 +77,7 @@ pub(crate) fn import_with_refusals(
             let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
             is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
         })?;
+    imported.kept_bytes += unchecked.origins.kept_bytes() as u64;
     imported.notes.extend(renamed(&text, &imported.subject.log));
     Ok((imported, unchecked))
 }
@@ -166,7 +170,7 @@ fn of_intervals(
     let dialect = dialect(format, hints);
     let mut passed = Skipped::default();
     let (subject, operations) = match format {
-        Format::Columns => columns::read(bytes, hints.model, &dialect, allowance)?,
+        Format::Columns => columns::read(bytes, hints.model, &dialect, allowance, &mut passed.origins)?,
         _ => lines::read(bytes, hints.model, &dialect, allowance, &mut passed)?,
     };
     let is_log_untimed = format == Format::Columns && subject.log_model.is_some();
@@ -193,6 +197,7 @@ fn of_events(bytes: &[u8], recording: &mut Recording, hints: &Hints, dialect: &D
         if wants_log && (count > 0 || recording.events.is_empty()) {
             subject.log_model = Some(hints.model.unwrap_or(Model::Log));
             subject.log = logs::operations(bytes, &recording.logs, &recording.values)?;
+            recording.passed.origins.log = origins::of_log(bytes, &recording.logs);
             if let Some(first) = recording.logs.first().filter(|_| !logs::are_timed(&recording.logs)) {
                 recording.passed.note(first.at as usize, NO_TIMES.to_owned());
             }

@@ -35,8 +35,6 @@
 //! `found` something other than `from` changed nothing. An unknown field keeps a history from passing. The lines may stand in an
 //! array as well. With `"f":"workload"`, a line has an `operation` of a server's own workload and its `description`; no model checks it.
 
-use std::fmt::Write;
-
 use hashbrown::HashTable;
 
 use crate::history::format::allowance::Allowance;
@@ -49,107 +47,22 @@ use crate::history::format::logs::append;
 use crate::history::format::models::model_of;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::operation_kind::{Kind, OperationKind};
+use crate::history::format::origins::{FileLines, LeftOut, LineCounter};
 use crate::history::format::pair::{self, Effect, Keys, bare, initial_of, say};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::{Dialect, Subject, attempts, deletes, elsewhere, keys, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
-use crate::history::operation::offset_in_file;
-use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
+use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome};
 use crate::time::Instant;
+
+pub use crate::history::format::line_writer::write;
 
 /// The first line of a file.
 pub const HEADER: &str = "{\"kraftbed_history\":1,\"clock\":\"nanoseconds\"}\n";
 
 /// The first line of a file in which the appends of each client are owed in the order in which it sent them.
 pub const HEADER_OF_PRODUCERS: &str = "{\"kraftbed_history\":1,\"clock\":\"nanoseconds\",\"producers\":true}\n";
-
-/// Writes the line of an operation.
-pub fn write(index: usize, operation: &Operation, line: &mut String) {
-    // A string takes everything.
-    let _ = write_line(index, operation, line);
-}
-
-fn write_line(index: usize, operation: &Operation, line: &mut String) -> std::fmt::Result {
-    let Operation { client, ask, invoked, returned, outcome } = operation;
-    write!(line, "{{\"index\":{index},\"client\":{client},\"invoked\":{},\"returned\":", invoked.0)?;
-    match returned {
-        Some(at) => write!(line, "{}", at.0)?,
-        None => line.push_str("null"),
-    }
-    match ask {
-        Invocation::Append { values } => {
-            line.push_str(",\"f\":\"append\",\"values\":[");
-            for (place, &value) in values.iter().enumerate() {
-                line.push_str(if place == 0 { "\"" } else { ",\"" });
-                value::write_name(value, line)?;
-                line.push('"');
-            }
-            line.push(']');
-        }
-        Invocation::Tail => line.push_str(",\"f\":\"tail\""),
-        Invocation::Read { from } => write!(line, ",\"f\":\"read\",\"from\":{from}")?,
-        Invocation::Key(operation) => keys::write_ask(*operation, line)?,
-        Invocation::Authored { name, text } => {
-            line.push_str(",\"f\":\"workload\",\"operation\":");
-            write_text(name, line)?;
-            line.push_str(",\"description\":");
-            write_text(text, line)?;
-        }
-    }
-    match outcome {
-        Outcome::Ok(told) => write_told(told, line)?,
-        Outcome::Failed => line.push_str(",\"outcome\":\"failed\""),
-        Outcome::Open => line.push_str(",\"outcome\":\"open\""),
-    }
-    line.push_str("}\n");
-    Ok(())
-}
-
-fn write_told(told: &Completion, line: &mut String) -> std::fmt::Result {
-    let word = if let Completion::Unreadable { .. } = told { "unreadable" } else { "ok" };
-    write!(line, ",\"outcome\":\"{word}\"")?;
-    match told {
-        Completion::Appended { offset } => write!(line, ",\"offset\":{offset}"),
-        Completion::Done => Ok(()),
-        Completion::Tail { end } => write!(line, ",\"end\":{end}"),
-        Completion::Read { values, next } => {
-            line.push_str(",\"values\":[");
-            for (place, &(offset, value)) in values.iter().enumerate() {
-                write!(line, "{}[{offset},\"", if place == 0 { "" } else { "," })?;
-                value::write_name(value, line)?;
-                line.push_str("\"]");
-            }
-            write!(line, "],\"next\":{next}")
-        }
-        Completion::Got { value } => keys::write_value("value", *value, line),
-        Completion::Written { offset } => write!(line, ",\"offset\":{}", offset_in_file(*offset)),
-        Completion::Compared { offset, found } => {
-            keys::write_value("found", *found, line)?;
-            write!(line, ",\"offset\":{}", offset_in_file(*offset))
-        }
-        Completion::Unreadable { reason } => {
-            line.push_str(",\"reason\":");
-            write_text(reason, line)
-        }
-    }
-}
-
-fn write_text(text: &str, line: &mut String) -> std::fmt::Result {
-    line.push('"');
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => {
-                line.push('\\');
-                line.push(letter);
-            }
-            control if control < ' ' => write!(line, "\\u{:04x}", u32::from(control))?,
-            other => line.push(other),
-        }
-    }
-    line.push('"');
-    Ok(())
-}
 
 /// Reads a file; also how many operations were asked for.
 pub fn read<'b>(
@@ -173,7 +86,7 @@ fn read_lines<'b>(
     const EXPECTED: &str = "an operation such as {\"client\":3,\"invoked\":10,\"returned\":20,\"f\":\"tail\",…}";
     let body = Body::find(bytes, Syntax::Json, allowance, passed)?;
     let mut cursor = Cursor::new(&bytes[..body.end], body.start, Syntax::Json, allowance);
-    let mut lines = Lines::default();
+    let (mut lines, mut counter) = (Lines::default(), LineCounter::new(bytes));
     let (mut is_within, mut has_workload) = (false, false);
     while let Some(next) = cursor.peek()? {
         match next {
@@ -183,7 +96,7 @@ fn read_lines<'b>(
                 match line.is_of_workload() {
                     true if std::mem::replace(&mut has_workload, true) => {}
                     true => passed.note(at, "passed over the operations of a server's own workload".to_owned()),
-                    false => lines.push(at, line)?,
+                    false => lines.push((at, counter.line_at(at)), line)?,
                 }
                 cursor.allow(lines.kept_bytes())?;
             }
@@ -224,7 +137,8 @@ struct Lines {
 }
 
 impl Lines {
-    fn push(&mut self, at: usize, line: Line<'_>) -> Result<(), Bad> {
+    /// Takes an operation that begins at this byte, in the line of this number.
+    fn push(&mut self, (at, number): (usize, u32), line: Line<'_>) -> Result<(), Bad> {
         match line.version {
             Some(1) => {
                 self.has_producers = line.has_producers;
@@ -238,13 +152,13 @@ impl Lines {
         }
         if line.is_of_log() {
             self.is_of_log = true;
-            return self.log.push(line, at);
+            return self.log.push(line, (at, number));
         }
         match keys::operation(&line, &self.values) {
-            Some(operation) => self.log.keep(operation),
+            Some(operation) => self.log.keep(operation, number),
             None => self.has_others = true,
         }
-        let object = Object::of(at, &line, &mut self.values).map_err(|wrong| Bad { at, wrong })?;
+        let object = Object::of((at, number), &line, &mut self.values).map_err(|wrong| Bad { at, wrong })?;
         self.objects.push(object);
         Ok(())
     }
@@ -271,9 +185,11 @@ impl Lines {
         } else if objects.is_empty() && is_of_log {
             return mismatch(0, "append");
         }
-        subject.log = log.operations;
+        (subject.log, passed.origins.log) = (log.operations, log.lines);
         // Pages show the log in the place of the objects, so it has all operations by key or none.
         if has_others {
+            let mut operations = subject.log.iter();
+            passed.origins.log.retain(|_| operations.next().is_some_and(|operation| operation.ask.is_on_log()));
             subject.log.retain(|operation| operation.ask.is_on_log());
         }
         if wants_objects && !objects.is_empty() {
@@ -296,17 +212,19 @@ struct Log {
     /// The key of the first operation, which all others must have.
     key: Option<Form>,
     operations: Vec<Operation>,
+    lines: Vec<FileLines>,
     appended: HashTable<u64>,
     kept_bytes: usize,
 }
 
 impl Log {
-    fn keep(&mut self, operation: Operation) {
-        self.kept_bytes += bytes_of(&operation);
+    fn keep(&mut self, operation: Operation, line: u32) {
+        self.kept_bytes += bytes_of(&operation) + size_of::<FileLines>();
+        self.lines.push(FileLines::single(line));
         self.operations.push(operation);
     }
 
-    fn push(&mut self, line: Line<'_>, at: usize) -> Result<(), Bad> {
+    fn push(&mut self, line: Line<'_>, (at, number): (usize, u32)) -> Result<(), Bad> {
         let missing = |what| Bad { at, wrong: ParseErrorKind::Missing { what } };
         // Offsets of one log say nothing of another.
         let key = line.key.unwrap_or(NOTHING);
@@ -354,7 +272,7 @@ impl Log {
             return Err(missing("\"returned\""));
         }
         let client = ClientId(line.client.ok_or_else(|| missing("\"client\""))?);
-        self.keep(Operation { client, ask, invoked, returned, outcome });
+        self.keep(Operation { client, ask, invoked, returned, outcome }, number);
         Ok(())
     }
 }
@@ -374,6 +292,7 @@ pub(in crate::history::format) fn bytes_of(operation: &Operation) -> usize {
 #[derive(Clone, Copy, Debug)]
 struct Object {
     at: u32,
+    line: u32,
     deed: OperationKind,
     /// Whether a whole set was read, or written.
     is_whole: bool,
@@ -393,7 +312,7 @@ enum LineContent {
 }
 
 impl Object {
-    fn of(at: usize, line: &Line<'_>, values: &mut Values) -> Result<Object, ParseErrorKind> {
+    fn of((at, number): (usize, u32), line: &Line<'_>, values: &mut Values) -> Result<Object, ParseErrorKind> {
         let missing = |what| ParseErrorKind::Missing { what };
         let name = line.f.as_deref().ok_or(missing("\"f\""))?;
         let deed = OperationKind::parse(name.as_bytes()).filter(|_| !name.starts_with(':'));
@@ -405,6 +324,7 @@ impl Object {
         }
         Ok(Object {
             at: at as u32,
+            line: number,
             deed,
             is_whole: matches!(line.value, Some(Form::Row(..) | Form::Set(..))),
             has_value: line.value.is_some(),
@@ -418,6 +338,18 @@ impl Object {
 }
 
 impl Object {
+    /// The operation as one that the history leaves out. `failed` is its index among the failed changes.
+    fn left_out(&self, key: Form, failed: Option<u32>, values: &mut Values) -> LeftOut {
+        let &Object { line, deed, process, invoked, returned, .. } = self;
+        let (given, ending) = match self.saying {
+            LineContent::Asked { given, kind, .. } => (given, kind),
+            LineContent::This(..) => (NOTHING, Kind::Ok),
+        };
+        let element = (deed == OperationKind::Contains).then(|| values.name_of(given));
+        let (key, lines) = (values.name_of(key), FileLines::single(line));
+        LeftOut { deed, ending, key, element, failed, process, invoked, returned, positions: None, lines }
+    }
+
     /// The lock's name, taken from the value where the line has no key.
     fn lock(&self) -> Option<locks::Call> {
         match self.saying {
@@ -460,13 +392,9 @@ fn history(
 ) -> Result<ObjectHistory, Bad> {
     let mut history = ObjectHistory::new(model, Clock::Nanoseconds);
     let has_named_locks = locks::are_named(objects.iter().filter_map(Object::lock), &values, passed)?;
-    let is_list = |object: &&Object| object.is_whole && matches!(object.deed, OperationKind::Read | OperationKind::Get);
-    if let Some(list) =
-        objects.iter().find(is_list).filter(|_| objects.iter().any(|of| of.deed == OperationKind::Append))
-    {
-        return Err(Bad { at: list.at as usize, wrong: elsewhere::lists() });
-    }
+    refuse_lists(objects)?;
     let (mut keys, mut intervals) = (Keys::default(), Vec::with_capacity(objects.len()));
+    let mut lines = Vec::with_capacity(objects.len());
     for object in objects {
         let &Object { at, deed, process, invoked, returned, key, saying, .. } = object;
         let at = at as usize;
@@ -483,18 +411,22 @@ fn history(
             Effect::MayDo(action, a, b) => (action, a, b, true),
             Effect::Failed => {
                 history.dropped.failed += 1;
+                let mut failed = None;
                 if let LineContent::Asked { given, .. } = saying
                     && let Ok(Effect::MayDo(action, a, b)) = say(deed, given, None, model, dialect, &values)
                 {
                     let deed = (action, values.name_of(a), values.name_of(b));
                     let key = keys.key(values.name_of(key), &values, &mut history.keys);
+                    failed = Some(history.failed.len() as u32);
                     history.failed.push(Failed { deed, key, process, invoked });
                     passed.failed_returns.push(returned);
                 }
+                passed.origins.left_out.push(object.left_out(key, failed, &mut values));
                 continue;
             }
             Effect::Nothing => {
                 history.dropped.silent += 1;
+                passed.origins.left_out.push(object.left_out(key, None, &mut values));
                 continue;
             }
         };
@@ -503,15 +435,25 @@ fn history(
         let a = if action == Action::Elements { pair::list(&mut history, a, &mut values) } else { values.name_of(a) };
         let key = keys.key(values.name_of(key), &values, &mut history.keys);
         intervals.push(Interval { action, a, b: values.name_of(b), key, process, invoked, returned });
+        lines.push(FileLines::single(object.line));
     }
     history.initial = initial_of(model, dialect, Syntax::Json, &mut values)?;
-    place(&mut history, &intervals);
+    passed.origins.place(&lines, &place(&mut history, &intervals));
     // An append that failed says as well that texts grow.
     if objects.iter().any(|object| object.deed == OperationKind::Append) {
         bare(&mut history, &mut values)?;
     }
     history.values = values.names;
     Ok(history)
+}
+
+/// Texts grow by appending; where a key holds a list, its elements would be taken for characters.
+fn refuse_lists(objects: &[Object]) -> Result<(), Bad> {
+    let is_list = |object: &&Object| object.is_whole && matches!(object.deed, OperationKind::Read | OperationKind::Get);
+    match objects.iter().find(is_list).filter(|_| objects.iter().any(|of| of.deed == OperationKind::Append)) {
+        Some(list) => Err(Bad { at: list.at as usize, wrong: elsewhere::lists() }),
+        None => Ok(()),
+    }
 }
 
 /// The effect of an operation that means the same in every dialect: a refused compare-and-set, or an impossible answer.
@@ -580,7 +522,7 @@ fn saying(deed: OperationKind, line: &Line<'_>, values: &mut Values) -> Result<L
 }
 
 /// Bytes that an operation needs, with its place in the history.
-const BYTES_PER_OBJECT: usize = size_of::<Object>() + BYTES_PER_INTERVAL;
+const BYTES_PER_OBJECT: usize = size_of::<Object>() + BYTES_PER_INTERVAL + 2 * size_of::<FileLines>();
 
 /// Bytes that an appended value needs, with its place in a table.
 const BYTES_PER_APPENDED: usize = 8 + 24;

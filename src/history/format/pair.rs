@@ -15,7 +15,8 @@ use crate::history::format::event::{Event, UNTIMED};
 use crate::history::format::intervals::{Interval, place};
 use crate::history::format::meanings::{Meanings, STRICT};
 use crate::history::format::names::{Form, NOTHING, Values};
-use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines};
+use crate::history::format::origins::{FileLines, LeftOut, Origins, lines_at};
+use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of};
 use crate::history::format::recording::Recording;
 use crate::history::format::{Dialect, FailedCas, Hints, NilRead, attempts, elsewhere, locks, missing_keys};
 use crate::history::name::{NIL, Name};
@@ -66,12 +67,13 @@ pub fn pair(
         operations: 0,
         failed_returns: Vec::new(),
         attempts: Vec::new(),
+        lines: lines_at(bytes, events.iter().map(|event| event.at)),
+        origins: &mut recording.passed.origins,
     };
-    let mut line = Lines { bytes, at: 0, line: 1 };
     for (index, event) in (0u32..).zip(&events) {
         let stamp = match pairing.history.clock {
             Clock::Nanoseconds => event.time,
-            Clock::Lines => line.of(event.at as usize),
+            Clock::Lines => u64::from(pairing.lines[index as usize]),
             Clock::Events => u64::from(index),
         };
         pairing.history.stamps.push(stamp);
@@ -89,20 +91,23 @@ pub fn pair(
     }
     history.values = values.names;
     if recording.is_sorted {
-        place_anew(&mut history);
+        place_anew(&mut history, &mut recording.passed.origins);
     }
     Ok((history, operations))
 }
 
 /// Events of one time have no order, whatever the file says: calls come first.
-fn place_anew(history: &mut ObjectHistory) {
+fn place_anew(history: &mut ObjectHistory, origins: &mut Origins) {
     let (entries, stamps) = (take(&mut history.entries), take(&mut history.stamps));
     let interval = |entry: Entry| {
         let Entry { action, a, b, key, process, call, ret } = entry;
         let returned = stamps.get(ret as usize).copied();
         Interval { action, a, b, key, process, invoked: stamps[call as usize], returned }
     };
-    place(history, &entries.into_iter().map(interval).collect::<Vec<_>>());
+    let places = place(history, &entries.into_iter().map(interval).collect::<Vec<_>>());
+    let lines = take(&mut origins.entries);
+    origins.place(&lines, &places);
+    origins.left_out.iter_mut().for_each(|operation| operation.positions = None);
 }
 
 /// Texts grow by appending; where a key holds a list, its elements would be taken for characters.
@@ -137,6 +142,9 @@ struct Pairing<'d> {
     operations: u64,
     failed_returns: Vec<Option<u64>>,
     attempts: Vec<Attempt>,
+    /// The line of each event.
+    lines: Vec<u32>,
+    origins: &'d mut Origins,
 }
 
 impl Pairing<'_> {
@@ -151,6 +159,7 @@ impl Pairing<'_> {
             self.operations += 1;
             let entry = self.history.entries.len() as u32;
             self.history.entries.push(PLACEHOLDER);
+            self.origins.entries.push(FileLines::default());
             return match self.begin(event.process, index, entry) {
                 None => Ok(()),
                 Some(before) => {
@@ -180,6 +189,7 @@ impl Pairing<'_> {
             self.fill(entry, event, call, None, values).map_err(|wrong| Bad { at: call.at as usize, wrong })?;
         }
         self.history.entries.retain(|entry| *entry != PLACEHOLDER);
+        self.origins.entries.retain(|lines| *lines != FileLines::default());
         Ok(())
     }
 
@@ -209,21 +219,8 @@ impl Pairing<'_> {
             self.attempts.push(attempts::of_events(call, answer.map(|(_, event)| event), values));
         }
         let (action, a, b, ret) = match said {
-            Effect::Failed => {
-                self.history.dropped.failed += 1;
-                let may_do = say(call.deed, given, None, model, self.dialect, values);
-                if let Ok(Effect::MayDo(action, a, b)) = may_do {
-                    let (deed, process) = ((action, values.name_of(a), values.name_of(b)), call.process);
-                    let key = self.keys.key(key, values, &mut self.history.keys);
-                    let invoked = self.history.stamps[asked as usize];
-                    self.history.failed.push(Failed { deed, key, process, invoked });
-                    let returned = answer.map(|(index, _)| self.history.stamps[index as usize]);
-                    self.failed_returns.push(returned);
-                }
-                return Ok(());
-            }
-            Effect::Nothing => {
-                self.history.dropped.silent += 1;
+            Effect::Failed | Effect::Nothing => {
+                self.leave_out(said, (asked, call), answer, values);
                 return Ok(());
             }
             Effect::Did(action, a, b) => (action, a, b, answer.map_or(OPEN, |(index, _)| index)),
@@ -233,7 +230,53 @@ impl Pairing<'_> {
         let key = self.keys.key(key, values, &mut self.history.keys);
         let (b, process) = (values.name_of(b), call.process);
         self.history.entries[place as usize] = Entry { action, a, b, key, process, call: asked, ret };
+        self.origins.entries[place as usize] = self.lines_of(asked, answer);
         Ok(())
+    }
+
+    /// Counts and keeps an operation that failed or says nothing.
+    fn leave_out(
+        &mut self,
+        said: Effect,
+        (asked, call): (u32, &Event),
+        answer: Option<(u32, &Event)>,
+        values: &mut Values,
+    ) {
+        let ((key, given), process) = (self.unkeyed(call, values), call.process);
+        let invoked = self.history.stamps[asked as usize];
+        let returned = answer.map(|(index, _)| self.history.stamps[index as usize]);
+        let mut failed = None;
+        if said == Effect::Failed {
+            self.history.dropped.failed += 1;
+            let may_do = say(call.deed, given, None, self.history.model, self.dialect, values);
+            if let Ok(Effect::MayDo(action, a, b)) = may_do {
+                let deed = (action, values.name_of(a), values.name_of(b));
+                let key = self.keys.key(key, values, &mut self.history.keys);
+                failed = Some(self.history.failed.len() as u32);
+                self.history.failed.push(Failed { deed, key, process, invoked });
+                self.failed_returns.push(returned);
+            }
+        } else {
+            self.history.dropped.silent += 1;
+        }
+        let lines = self.lines_of(asked, answer);
+        self.origins.left_out.push(LeftOut {
+            deed: call.deed,
+            ending: answer.map_or(Kind::Info, |(_, event)| event.kind),
+            key,
+            element: (call.deed == OperationKind::Contains).then(|| values.name_of(given)),
+            failed,
+            process,
+            invoked,
+            returned,
+            positions: Some((asked, answer.map_or(OPEN, |(index, _)| index))),
+            lines,
+        });
+    }
+
+    fn lines_of(&self, asked: u32, answer: Option<(u32, &Event)>) -> FileLines {
+        let completed = answer.map_or(0, |(index, _)| self.lines[index as usize]);
+        FileLines { invoked: self.lines[asked as usize], completed }
     }
 
     /// The effect of an operation with a completion. `given` and `told` are the values of its events, without the key.
@@ -507,21 +550,6 @@ pub fn initial_of(model: Model, dialect: &Dialect, syntax: Syntax, values: &mut 
     let wrong = || Bad { at: 0, wrong: ParseErrorKind::Initial { text: format!("`{text}`") } };
     let form = value(text, syntax, values).ok_or_else(wrong)?;
     Ok(values.name_of(form))
-}
-
-/// Counts lines as it goes.
-struct Lines<'b> {
-    bytes: &'b [u8],
-    at: usize,
-    line: u64,
-}
-
-impl Lines<'_> {
-    fn of(&mut self, at: usize) -> u64 {
-        self.line += newlines(&self.bytes[self.at..at]) as u64;
-        self.at = at;
-        self.line
-    }
 }
 
 /// An operation that has not ended, or says nothing.

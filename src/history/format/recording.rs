@@ -3,6 +3,7 @@
 use crate::history::Operation;
 use crate::history::format::event::{Event, LogEvent};
 use crate::history::format::names::{Form, Values};
+use crate::history::format::origins::FileLines;
 use crate::history::format::skipped::Skipped;
 use crate::history::format::times::Times;
 use crate::history::objects::{Entry, Names};
@@ -36,7 +37,7 @@ pub struct Recording {
 impl Recording {
     /// Bytes that the events need, with the operations that they become.
     pub fn kept_bytes(&self) -> usize {
-        let event = size_of::<Event>() + size_of::<Entry>() + size_of::<u64>();
+        let event = size_of::<Event>() + size_of::<Entry>() + size_of::<u64>() + size_of::<FileLines>();
         let log_event = size_of::<LogEvent>() + size_of::<Operation>();
         let names = if self.clients.len() > 1 { self.clients.kept_bytes() } else { 0 };
         let texts = self.values.kept_bytes() + names + self.passed.nemesis.kept_bytes();

@@ -3,6 +3,7 @@
 use crate::history::availability::Attempt;
 use crate::history::format::meanings::Meanings;
 use crate::history::format::nemesis::Nemesis;
+use crate::history::format::origins::Origins;
 use crate::history::format::parse_error::Bad;
 use crate::history::format::unknown_fields::UnknownFields;
 use crate::history::format::{ParseError, ParseErrorKind};
@@ -22,6 +23,7 @@ pub struct Skipped {
     pub(super) failed_returns: Vec<Option<u64>>,
     /// The operations on objects that have no entry with a return, if the history has times.
     pub(super) attempts: Vec<Attempt>,
+    pub(super) origins: Origins,
 }
 
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use std::fmt::Write;
 
 use crate::outcome::Exit;
 use crate::report::html::escaped_text;
-use crate::report::index::run_text::{class, sign};
-use crate::report::index::{Index, Run};
+use crate::report::index::run_text::{class, page_address, sign};
+use crate::report::index::{FailureGroup, Index, Run};
 
 /// The rows of the map.
 pub fn map(index: &Index) -> String {
@@ -15,8 +15,7 @@ pub fn map(index: &Index) -> String {
     let block = longest.div_ceil(CELLS_MAX).max(1);
     let times = || index.runs.iter().map(|run| run.wall_ms);
     let range = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
-    let signatures: Vec<&str> =
-        index.ways().iter().map(|way| way.trouble.signature.as_deref().unwrap_or_default()).collect();
+    let ways = index.ways();
     let mut text = String::new();
     for (swept, runs) in index.scenarios.iter().zip(&rows).filter(|(_, runs)| !runs.is_empty()) {
         write!(
@@ -27,18 +26,19 @@ pub fn map(index: &Index) -> String {
         )
         .expect(WRITES);
         for runs in runs.chunks(block) {
-            text.push_str(&cell(index, runs, range, &signatures));
+            text.push_str(&cell(index, runs, range, &ways));
         }
         text.push_str("</tr>\n");
     }
     text
 }
 
-fn cell(index: &Index, runs: &[&Run], range: (u64, u64), signatures: &[&str]) -> String {
+fn cell(index: &Index, runs: &[&Run], range: (u64, u64), ways: &[FailureGroup<'_>]) -> String {
     let worst = runs
         .iter()
         .min_by_key(|run| {
-            (index.judged(run) == Exit::Passed, matches!(run.exit, Exit::Undecided | Exit::NothingSelected), run.exit)
+            let is_unsure = matches!(run.exit, Exit::Undecided | Exit::NothingSelected);
+            (index.judged(run) == Exit::Passed, is_unsure, run.exit, folder_of(index, run, ways).is_none())
         })
         .expect("invariant: no block is empty");
     let wall = runs.iter().map(|run| run.wall_ms).max().unwrap_or_default();
@@ -46,17 +46,38 @@ fn cell(index: &Index, runs: &[&Run], range: (u64, u64), signatures: &[&str]) ->
         [run] => format!("seed {}: {}, {} ms", run.seed, run.exit.word(), run.wall_ms),
         several => told_of(index, several, worst, wall),
     };
-    let signature = worst.trouble.as_deref().and_then(|trouble| trouble.signature.as_deref());
-    let way = signature.and_then(|signature| signatures.iter().position(|known| *known == signature));
-    let way = way.map(|way| format!(" data-way=\"way{way}\"")).unwrap_or_default();
+    let way = way_of(index, worst, ways).map(|way| format!(" data-way=\"way{way}\"")).unwrap_or_default();
+    let page = folder_of(index, worst, ways).map(|folder| format!(" data-page=\"{}\"", page_address(folder)));
+    let page = page.unwrap_or_default();
     let judged = index.judged(worst);
     let verdict = if judged == Exit::Passed { String::new() } else { format!(" {}", class(judged)) };
     let shown = if judged == Exit::Passed { "" } else { sign(judged) };
     format!(
-        "<td class=\"w{}{verdict}\" tabindex=\"-1\" title=\"{told}\" data-replay=\"{}\"{way}>{shown}</td>",
+        "<td class=\"w{}{verdict}\" tabindex=\"-1\" title=\"{told}\" data-replay=\"{}\"{way}{page}>{shown}</td>",
         shade(wall, range),
         escaped_text(&index.flags.replay(index, worst))
     )
+}
+
+/// The number of the group of a run's failure.
+fn way_of(index: &Index, run: &Run, ways: &[FailureGroup<'_>]) -> Option<usize> {
+    let signature = run.trouble.as_deref()?.signature.as_ref()?;
+    let is_as_expected = index.is_as_expected(run);
+    ways.iter()
+        .position(|way| way.trouble.signature.as_ref() == Some(signature) && way.is_as_expected == is_as_expected)
+}
+
+/// The folder of a run's result. A sweep keeps only those of the smallest seed and of the mildest run of each group.
+fn folder_of<'i>(index: &'i Index, run: &Run, ways: &[FailureGroup<'_>]) -> Option<&'i str> {
+    let number = way_of(index, run, ways)?;
+    let (smallest, signature) = (ways[number].smallest, ways[number].trouble.signature.as_deref()?);
+    // Of two groups with one signature, the first has the result.
+    let has_result = ways[..number].iter().all(|way| way.trouble.signature.as_deref() != Some(signature));
+    let is_smallest = has_result && (smallest.scenario, smallest.seed) == (run.scenario, run.seed);
+    let of_smallest = index.failures.get(signature).filter(|_| is_smallest).and_then(|it| it.folder.as_deref());
+    let path = &index.scenarios[run.scenario].path;
+    let mildest = index.mildest.of(signature).filter(|line| line.seed == run.seed && line.scenario == *path);
+    of_smallest.or(mildest.and_then(|line| line.folder.as_deref()))
 }
 
 fn told_of(index: &Index, runs: &[&Run], worst: &Run, wall: u64) -> String {

@@ -13,7 +13,7 @@ use crate::report::availability::table::Table;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::numbers::{digits, grouped};
-use crate::report::index::run_text::{class, sign};
+use crate::report::index::run_text::{class, page_address, sign};
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table, untested};
 use crate::report::schema::baseline::ComparedFailure;
@@ -37,6 +37,10 @@ pub(crate) fn render(index: &Index, comparison: Option<&Comparison>, exit: Exit)
     );
     let risen = index.risen_since_release().into_iter().map(|risen| risen.words());
     let compared = risen.chain(comparison.map(Comparison::words)).map(|words| format!("; {}", escaped_text(&words)));
+    // The tables of availability are long, so they come after all that a failure has.
+    let (availability, ways) = (Table::of(index).section(index), failures(index, comparison));
+    let is_sound = ways.is_empty() && exit == Exit::Passed;
+    let (first, last) = if is_sound { (availability, String::new()) } else { (String::new(), availability) };
     let parts = [
         ("policy", policy),
         ("style", STYLE.to_owned()),
@@ -45,8 +49,9 @@ pub(crate) fn render(index: &Index, comparison: Option<&Comparison>, exit: Exit)
         ("sentence", sentence(index) + &String::from_iter(compared)),
         ("facts", facts(index)),
         ("properties", property_tables::section(index)),
-        ("ways", failures(index, comparison)),
-        ("availability", Table::of(index).section(index)),
+        ("ways", ways),
+        ("availability_first", first),
+        ("availability_last", last),
         ("unrun", not_run(index)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
@@ -283,16 +288,9 @@ fn scenarios_of(way: &FailureGroup<'_>) -> String {
     format!("{} <details class=\"more\"><summary>and {more}</summary>{}</details>", named.join(", "), folded.join(", "))
 }
 
-/// A link to the page of a failure, from its folder. Only the parts of a relative path get that far, and each is spelled as in an address.
+/// A link to the page of a failure, from its folder.
 fn link(folder: &str) -> String {
-    let mut address = String::new();
-    for byte in folder.bytes() {
-        match byte {
-            b'/' | b'.' | b'-' | b'_' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => address.push(char::from(byte)),
-            other => write!(address, "%{other:02X}").expect(WRITES),
-        }
-    }
-    format!(": <a href=\"./{address}/report.html\">the page of this run</a>, in {}", escaped_text(folder))
+    format!(": <a href=\"{}\">the page of this run</a>, in {}", page_address(folder), escaped_text(folder))
 }
 
 fn slowest(index: &Index) -> String {

@@ -4,7 +4,8 @@
 const Bars = (() => {
   const { GUTTER } = Lanes
   const colours = /** @type {Record<string, string>} */ (Lanes.colours)
-  const HEIGHT = 13
+  // A thinner bar has no label.
+  const LABELLED_HEIGHT = 12
   const [FAILED, NEVER_ANSWERED] = [1, 2]
   const conflict = new Set(Run.conflicts.flat())
   // The operations in the order in which they begin; where they begin, and how far those up to each of them reach.
@@ -15,7 +16,7 @@ const Bars = (() => {
   const indexAt = new Int32Array(Run.n).fill(-1)
   for (const { index, invoke, end } of Run.operations) for (const row of [invoke, end]) if (row >= 0) indexAt[row] = index
   // The bars of the last frame. A later one covers an earlier one.
-  /** @type {{ operation: any, begin: number, end: number, top: number }[]} */
+  /** @type {{ operation: any, begin: number, end: number, top: number, height: number }[]} */
   let drawn = []
 
   /** @param {number} row */
@@ -36,17 +37,20 @@ const Bars = (() => {
   /** @param {CanvasRenderingContext2D} c @param {{ from: number, to: number, width: number, isFew: boolean }} frame */
   function draw(c, frame) {
     const clamped = (/** @type {number} */ x) => Math.min(Math.max(x, GUTTER - 4), frame.width + 4)
-    const [lastCells, onTop] = [new Map(), /** @type {typeof drawn} */ ([])]
+    const [lastColumns, onTop] = [new Map(), /** @type {typeof drawn} */ ([])]
+    const selected = operationAt(View.row)
     drawn = []
     for (const operation of within(frame.from, frame.to)) {
       if (Lanes.of[operation.place] === null || (View.isFolded && !Lanes.isOfStory(operation))) continue
       const begin = px(operation.begin)
       const end = operation.drawnTo >= Run.n ? Lanes.toX(Math.max(View.last(), View.to)) : px(operation.drawnTo)
-      const [cell, isInConflict] = [Math.floor(end) * 8 + operation.depth, conflict.has(operation.index)]
-      if (end - begin < 1 && lastCells.get(operation.place) === cell && !isInConflict) continue
-      lastCells.set(operation.place, cell)
-      const bar = { operation, begin: clamped(begin), end: Math.max(clamped(end) - 1, clamped(begin) + 1.5), top: Lanes.barTop(operation) }
-      if (isInConflict) onTop.push(bar)
+      const [top, pitch] = [Lanes.barTop(operation), Lanes.barPitch(operation)]
+      const isFeatured = conflict.has(operation.index) || operation === selected
+      if (end - begin < 1 && lastColumns.get(top) === Math.floor(end) && !isFeatured) continue
+      lastColumns.set(top, Math.floor(end))
+      const height = pitch >= 3 ? pitch - 1 : pitch
+      const bar = { operation, begin: clamped(begin), end: Math.max(clamped(end) - 1, clamped(begin) + 1.5), top, height }
+      if (isFeatured) onTop.push(bar)
       else drawn.push(bar)
     }
     drawn = drawn.concat(onTop)
@@ -57,31 +61,38 @@ const Bars = (() => {
       if (!View.isFolded || !Story.stepAt.has(bar.operation.end)) label(bar, frame)
     }
     c.globalAlpha = 1
+    const marked = View.isFolded ? undefined : onTop.find(bar => bar.operation === selected)
+    if (marked === undefined) return
+    c.strokeStyle = colours.select
+    c.lineWidth = 1.5
+    c.strokeRect(marked.begin - 3, marked.top - 3, marked.end - marked.begin + 6, marked.height + 6)
   }
 
   // An operation without an answer fades out.
   /** @param {CanvasRenderingContext2D} c @param {typeof drawn[0]} bar */
-  function paint(c, { operation, begin, end, top }) {
+  function paint(c, { operation, begin, end, top, height }) {
     const breadth = end - begin
     const isViolated = operation.keyVerdict === 'violated'
     const tint = isViolated ? colours.badground : operation.keyVerdict === 'undecided' ? colours.raised : colours.follower
-    c.fillStyle = operation.ending === FAILED ? colours.unattached : tint
+    // A failed operation is often very short, and a thin pale bar could not be seen.
+    const grey = breadth < 6 ? colours.dim : colours.unattached
+    c.fillStyle = operation.ending === FAILED ? grey : tint
     if (operation.ending === NEVER_ANSWERED) {
       const fading = c.createLinearGradient(begin, 0, begin + Math.max(breadth, 40), 0)
       fading.addColorStop(0, tint)
       fading.addColorStop(1, colours.ground)
       c.fillStyle = fading
     }
-    c.fillRect(begin, top, breadth, HEIGHT)
+    c.fillRect(begin, top, breadth, height)
     if (conflict.has(operation.index)) {
       c.strokeStyle = colours.bad
       c.lineWidth = 2.5
-      c.strokeRect(begin - 1, top - 1, breadth + 2, HEIGHT + 2)
+      c.strokeRect(begin - 1, top - 1, breadth + 2, height + 2)
     } else if (operation.keyVerdict !== undefined) {
       c.strokeStyle = isViolated ? colours.bad : colours.unsure
       c.lineWidth = 0.75
       c.setLineDash(isViolated ? [] : [3, 2])
-      c.strokeRect(begin, top, breadth, HEIGHT)
+      c.strokeRect(begin, top, breadth, height)
       c.setLineDash([])
     }
   }
@@ -98,7 +109,8 @@ const Bars = (() => {
   /** @param {typeof drawn[0]} bar @param {{ width: number, isFew: boolean }} frame */
   function label(bar, { width, isFew }) {
     const { operation, end } = bar
-    const [begin, y, isInConflict] = [Math.max(bar.begin, GUTTER), bar.top + HEIGHT / 2, conflict.has(operation.index)]
+    if (bar.height < LABELLED_HEIGHT) return
+    const [begin, y, isInConflict] = [Math.max(bar.begin, GUTTER), bar.top + bar.height / 2, conflict.has(operation.index)]
     const { left, right } = roomOf(operation, width)
     if (right - left < 40 || (end - begin < 50 && !isFew && !isInConflict)) return
     const text = ['', '✕ ', '? '][operation.ending] + Run.texts[operation.text]
@@ -123,21 +135,27 @@ const Bars = (() => {
   // The last row of the operation whose bar is at this point of the canvas; -1 if there is none.
   /** @param {number} x @param {number} y */
   function at(x, y) {
-    const atHeight = drawn.filter(({ top }) => y >= top - 1 && y <= top + HEIGHT).reverse()
+    const gap = (/** @type {typeof drawn[0]} */ { top, height }) => Math.max(top - y, y - top - height, 0)
+    const atHeight = drawn.filter(bar => gap(bar) <= 1).reverse().sort((one, other) => gap(one) - gap(other))
     const hit = (/** @type {number} */ reach) => atHeight.find(({ begin, end }) => x >= begin - reach && x <= end + reach)
     const operation = (hit(0) ?? hit(3))?.operation
     return operation === undefined ? -1 : Math.max(operation.end, operation.invoke)
   }
 
-  // Further lines about a call or a return: both times of its operation, and an answer that its label abridges.
+  // Further lines about a call or a return: both times of its operation, its lines in the file, and an answer that its label abridges.
   /** @param {number} row */
   function words(row) {
     const operation = operationAt(row)
     if (operation === undefined) return ''
     const called = operation.invoke < 0 ? '' : `called at ${Run.timeOf(operation.invoke)}, `
     const ended = isOpen(operation) ? 'never answered' : `${operation.ending === FAILED ? 'failed' : 'returned'} at ${Run.timeOf(operation.end)}`
-    return `\n${called}${ended}${operation.answer === undefined ? '' : `\nanswer: ${operation.answer}`}`
+    const lines = Lines.words(operation) === '' ? '' : `\n${Lines.words(operation)} of the file`
+    return `\n${called}${ended}${lines}${operation.answer === undefined ? '' : `\nanswer: ${operation.answer}`}`
   }
 
-  return { draw, at, words, operationAt, isOpen, areCrowded }
+  // The bar of an operation in the last frame; undefined if the window does not have it.
+  /** @param {any} operation */
+  const barOf = operation => drawn.find(bar => bar.operation === operation)
+
+  return { draw, at, barOf, words, operationAt, isOpen, areCrowded }
 })()

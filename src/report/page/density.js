@@ -1,22 +1,21 @@
 'use strict'
 // How many events there are in each lane and column of pixels, where they are too many to be drawn one by one.
 //
-// The run is divided into slots once; a wide window adds up slots, a narrow one, which has fewer events, counts them.
+// The run is divided into slots once for each set of lanes; a wide window adds up slots, a narrow one, which has fewer events, counts them.
 
 const Density = (() => {
   const { lanes } = Lanes
   const SLOTS = 1 << 14
-  const laneOf = new Int16Array(Run.places.length).fill(-1)
-  lanes.forEach((lane, number) => { laneOf[lane.place] = number })
-  const slots = new Uint32Array(SLOTS * lanes.length)
-  const lostSlots = new Uint8Array(SLOTS * lanes.length)
+  const laneOf = new Int16Array(Run.places.length)
+  let slots = new Uint32Array(0)
+  let lostSlots = new Uint8Array(0)
   let isStale = true
   let counts = new Uint32Array(0)
   let lost = new Uint8Array(0)
 
   function divide() {
-    slots.fill(0)
-    lostSlots.fill(0)
+    slots = new Uint32Array(SLOTS * lanes.length)
+    lostSlots = new Uint8Array(SLOTS * lanes.length)
     const scale = SLOTS / (View.last() * 1.0001)
     for (let row = 0; row < Run.n; row++) {
       const lane = laneOf[Run.place[row]]
@@ -30,7 +29,8 @@ const Density = (() => {
 
   // The counts of `columns` columns of pixels for each lane, and the greatest of them.
   function measure(from, to, columns) {
-    if (isStale) divide()
+    laneOf.fill(-1)
+    lanes.forEach((lane, number) => { laneOf[lane.place] = number })
     if (counts.length !== columns * lanes.length) {
       counts = new Uint32Array(columns * lanes.length)
       lost = new Uint8Array(columns * lanes.length)
@@ -46,6 +46,7 @@ const Density = (() => {
   }
 
   function addSlots(width, columns) {
+    if (isStale) divide()
     const first = Math.max(0, Math.floor(View.from / width))
     const last = Math.min(SLOTS, Math.ceil(View.to / width))
     for (let slot = first; slot < last; slot++) {
@@ -76,7 +77,7 @@ const Density = (() => {
     const columns = Math.ceil(width)
     const unit = 1 / Math.log2(1 + measure(from, to, columns))
     lanes.forEach((lane, number) => {
-      if (lane.kind === 'world' || lane.height === 0) return
+      if (lane.kind === 'world') return
       const room = lane.kind === 'node' ? 26 : 8
       const base = lane.top + lane.height - 3
       const start = number * columns

@@ -48,7 +48,7 @@ const Draw = (() => {
 
   function drawGround() {
     c.fillStyle = colours.line
-    for (const lane of lanes) if (lane.height > 0) c.fillRect(GUTTER, View.isFolded && lane.kind !== 'world' ? lane.middle : lane.top, width, 1)
+    for (const lane of lanes) c.fillRect(GUTTER, View.isFolded && lane.kind !== 'world' ? lane.middle : lane.top, width, 1)
     if (View.by === 'story') return Steps.drawAxis(c)
     if (View.by === 'labels') return drawStretchedAxis()
     const origin = View.by === 'steps' ? 0n : Run.origin

@@ -128,9 +128,10 @@ const Finding = (() => {
     const button = element('button', 'step')
     button.type = 'button'
     button.dataset.row = row
-    const what = said(operation) + (why === '' ? '' : ` — ${why}`)
-    button.append(element('span', 'when', span(operation)), element('span', '', Run.places[operation.place]), element('span', '', what))
-    button.addEventListener('click', () => View.point(row))
+    const what = element('span', '', said(operation) + (why === '' ? '' : ` — ${why}`))
+    if (Run.unit !== 'line' && Lines.words(operation) !== '') what.append(element('small', 'when', ` ${Lines.words(operation)}`))
+    button.append(element('span', 'when', span(operation)), element('span', '', Run.places[operation.place]), what)
+    button.addEventListener('click', () => Choice.point(row))
     item.append(button)
     return item
   }
@@ -187,7 +188,7 @@ const Finding = (() => {
     for (const place of places) {
       const ends = []
       for (const operation of drawn.filter(operation => operation.place === place).sort((a, b) => a.invoke - b.invoke)) {
-        const free = ends.findIndex(end => Lanes.isFree(end, operation.invoke))
+        const free = ends.findIndex(end => Depths.isFree(end, operation.invoke))
         const depth = free < 0 ? ends.length : free
         ends[depth] = isOpen(operation) ? Infinity : operation.end
         lines.push({ operation, place, line: depth, from: rows.indexOf(operation.invoke), to: isOpen(operation) ? rows.length : rows.indexOf(operation.end) })
@@ -275,6 +276,7 @@ const Finding = (() => {
 
   function build() {
     head()
+    Sweep.build()
     core()
     Keys.build()
     waits()

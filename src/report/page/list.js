@@ -31,7 +31,7 @@ const List = (() => {
     document.getElementById('height').style.height = `${Math.min(firstMax * LINE, HEIGHT_MAX) + list.clientHeight}px`
     const part = (some, of) => (some === of ? `all ${of.toLocaleString('en')}` : `${some.toLocaleString('en')} of ${of.toLocaleString('en')}`)
     document.getElementById('count').textContent = part(events, Run.n) + (Run.log.length > 0 ? `, and ${part(lines.length, Run.log.length)} log lines` : '')
-    document.getElementById('matches').textContent = View.terms.length === 0 ? '' : `${all.length.toLocaleString('en')} found`
+    document.getElementById('matches').textContent = View.miss || (View.terms.length === 0 ? '' : `${all.length.toLocaleString('en')} found`)
     reveal()
   }
 
@@ -52,12 +52,18 @@ const List = (() => {
 
   const isSelected = entry => entry === (View.line < 0 ? View.row : Run.n + View.line)
 
+  /** @param {number} entry */
+  function select(entry) {
+    View.select(...partsOf(entry))
+    Choice.agree(View.row)
+  }
+
   // Selects the next entry in this direction. After the last one, the first follows.
   function step(direction) {
     if (all.length === 0) return
     const index = selected()
     const next = direction < 0 ? index - 1 : index + (isSelected(all[index]) ? 1 : 0)
-    View.select(...partsOf(all[(next + all.length) % all.length]))
+    select(all[(next + all.length) % all.length])
   }
 
   // The first entry of those that fit into the list together, up to this one. It measures them in the list itself.
@@ -109,7 +115,7 @@ const List = (() => {
   })
   rows.addEventListener('click', event => {
     const line = event.target.closest('.row')
-    if (line !== null) View.select(...partsOf(Number(line.dataset.row)))
+    if (line !== null) select(Number(line.dataset.row))
   })
 
   return { gather, reveal, step }

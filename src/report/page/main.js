@@ -19,7 +19,7 @@ const Main = (() => {
     [['e', 'ArrowDown'], 'effect', 'what it caused', () => to(Run.effects(View.row)[0] ?? -1)],
     [['f'], 'fault', 'next fault', () => to(View.find(1, isFault))],
     [['F'], null, 'previous fault', () => to(View.find(-1, isFault))],
-    [['v'], 'violation', 'the next violation', () => to(nextViolation())],
+    [['v'], 'violation', 'the next violation', () => Choice.point(nextViolation())],
     [['o'], null, 'next step of the longest valid order', () => Order.walk(1)],
     [['O'], null, 'previous step of that order', () => Order.walk(-1)],
     [['k'], null, 'fade the keys other than that of the selected operation, or none', () => (View.key < 0 ? Choice.follow(View.row) : View.choose(-1))],
@@ -40,7 +40,11 @@ const Main = (() => {
   ]
 
   const violations = Run.violationRows
-  const nextViolation = () => violations.find(row => row > View.row) ?? violations[0] ?? -1
+  // The wrong answer of the chosen key comes first.
+  function nextViolation() {
+    const own = Choice.wrongRowOf(View.key)
+    return own >= 0 && own !== View.row ? own : violations.find(row => row > View.row) ?? violations[0] ?? -1
+  }
 
   function buttons() {
     for (const [, id, , act] of ACTIONS) if (id !== null) byId(id).addEventListener('click', act)
@@ -147,7 +151,8 @@ const Main = (() => {
     let timer = 0
     const known = Run.places.filter(name => name !== 'world').pop()
     const moment = Run.n === 0 || (!Run.isUntimed && Run.end < 2e8) ? [] : [Run.time(Run.exact[Run.n >> 1], 1)]
-    byId('query').placeholder = `search: ${['words', ...(known === undefined ? [] : [known]), '#120', ...moment].join(', ')}  ( / )`
+    const place = Lines.exist && Run.unit !== 'line' ? 'line 14' : '#120'
+    byId('query').placeholder = `search: ${['words', ...(known === undefined ? [] : [known]), place, ...moment].join(', ')}  ( / )`
     byId('query').addEventListener('input', event => {
       clearTimeout(timer)
       timer = setTimeout(() => View.search(event.target.value), 120)
@@ -201,7 +206,7 @@ const Main = (() => {
     mouse()
     document.addEventListener('keydown', keys)
     View.onChange(['size'], Lanes.measure)
-    View.onChange(['window', 'fold', 'size'], Lanes.arrange)
+    View.onChange(['window', 'row', 'fold', 'size'], Lanes.arrange)
     View.onChange(['shown', 'scale', 'size'], Overview.forget)
     View.onChange(['shown', 'scale'], Density.forget)
     View.onChange(['key'], () => { Order.arrange(); Choice.show() })

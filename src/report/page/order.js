@@ -8,6 +8,8 @@ const Order = (() => {
   const LISTED = 100
   // With more points in the window, only the wrong answer is drawn.
   const DRAWN_MAX = 600
+  // A state stands below all bars of its lane, unless that is so many pixels from its point.
+  const LABEL_DISTANCE_MAX = 60
   const all = [...Run.order.map(([index, state]) => ({ index, state })), ...Run.stops.map(stop => ({ ...stop, isWrong: true }))]
     .map(step => ({ ...step, operation: Run.operations[step.index], share: 0 }))
   const byOperation = new Map(all.map(step => [step.index, step]))
@@ -18,9 +20,11 @@ const Order = (() => {
   const [after, before] = [new Int32Array(all.length), new Int32Array(all.length)]
   let listedFrom = -1
 
-  // Takes the steps of the chosen key, or else those of the key that has the conflict.
+  // The key whose order is drawn: the chosen one, or else the one that has the conflict. -1 stands for all keys.
+  const drawnKey = () => (View.key < 0 && all.length > 0 ? accused : View.key)
+
   function arrange() {
-    const key = View.key < 0 ? accused : View.key
+    const key = drawnKey()
     steps = key < 0 ? all : all.filter(step => Choice.keyOf(step.index) === key)
     stepAt.fill(-1)
     for (const rows of [after, before]) rows.fill(Run.n)
@@ -57,14 +61,14 @@ const Order = (() => {
       const [index, lane] = [from + offset, Lanes.of[step.operation.place]]
       if (lane === null || !isDrawn(step)) return []
       const x = Lanes.toX(View.x(after[index]) * (1 - step.share) + View.x(before[index]) * step.share)
-      return [{ ...step, index, lane, x, y: Lanes.barTop(step.operation) + 14 }]
+      return [{ ...step, index, lane, x, y: Lanes.barTop(step.operation) + Lanes.barPitch(step.operation) }]
     })
   }
 
   /** @param {CanvasRenderingContext2D} c */
   function draw(c) {
     const [shown, { colours }] = [points(), Lanes]
-    shown.forEach(({ index, state, isWrong, lane, x, y }, place) => {
+    shown.forEach(({ index, operation, state, isWrong, lane, x, y }, place) => {
       const [isSelected, previous, colour] = [index === selected(), shown[place - 1], colours[isWrong ? 'bad' : 'note']]
       c.strokeStyle = c.fillStyle = colour
       c.lineWidth = 1.25
@@ -76,7 +80,11 @@ const Order = (() => {
       c.beginPath()
       c.arc(x, y, isSelected ? 5 : 3.5, 0, 7)
       c.fill()
-      const spots = [Math.max(lane.middle + 12, y + 12), y + 12, y - 24].flatMap(height => [0.5, 0, 1].map(side => ({ x, y: height, side, slides: isWrong || isSelected })))
+      // A label moves into the window only as long as it stays with its bar.
+      const bar = isWrong || isSelected ? Bars.barOf(operation) : undefined
+      const anchor = bar === undefined ? x : Math.min(Math.max(x, bar.begin), bar.end)
+      const heights = [...(lane.middle - y < LABEL_DISTANCE_MAX ? [Math.max(lane.middle, y) + 12] : []), y + 12, y - 24]
+      const spots = heights.flatMap(height => [0.5, 0, 1].map(side => ({ x: anchor, y: height, side, slides: bar !== undefined })))
       const [rank, weight] = isSelected || isWrong ? [Labels.RANK.caption, 700] : [Labels.RANK.change, 400]
       Labels.add({ rank, text: isWrong ? `✕ before it: ${state}` : `${index + 1}. ${state}`, weight, colour, back: colours['ground'], spots })
     })
@@ -118,6 +126,8 @@ const Order = (() => {
   function show() {
     const list = document.getElementById('turns')
     if (!list || all.length === 0) return
+    const offered = selected() < 0 && steps.at(-1)?.isWrong ? steps.length - 1 : selected()
+    States.offer(steps[offered], offered + 1)
     // Without a selection, a new list shows its wrong answer.
     const index = selected() < 0 && listedFrom < 0 && steps.at(-1)?.isWrong ? steps.length - 1 : selected()
     const from = index < 0 ? Math.max(listedFrom, 0) : index - (index % LISTED)
@@ -154,5 +164,5 @@ const Order = (() => {
     else chain.append(section)
   }
 
-  return { steps: () => steps, arrange, walk, draw, at, words, show, build }
+  return { steps: () => steps, key: drawnKey, arrange, walk, draw, at, words, show, build }
 })()

@@ -48,8 +48,10 @@ const Plots = (() => {
   const powers = points.filter(([, latency]) => latency > 0).map(([, latency]) => Math.log10(latency))
   const lowest = powers.length === 0 ? 6 : Math.floor(powers.reduce((one, other) => Math.min(one, other)))
   const highest = Math.ceil(powers.reduce((one, other) => Math.max(one, other), lowest + 1))
+  // The time at which a step begins. The last step ends with the plot, so it may be shorter or longer than the others.
+  const edge = (/** @type {number} */ index) => (index < data.counts[0].length ? index * data.step : data.duration)
   /** @type {number[][]} Operations in a second, by ending and step. */
-  const rates = data.counts.map(counts => counts.map(count => (count * 1e9) / data.step))
+  const rates = data.counts.map(counts => counts.map((count, index) => (count * 1e9) / (edge(index + 1) - edge(index))))
   const rateMax = roundedUp(Math.max(...rates.flat()) || 1)
 
   let width = 0
@@ -166,7 +168,7 @@ const Plots = (() => {
     if (rates[ending].every(rate => rate === 0)) return
     pen.beginPath()
     rates[ending].forEach((rate, index) => {
-      for (const edge of [index, index + 1]) pen.lineTo(toX(edge * data.step), within(PARTS.rate, rate / rateMax))
+      for (const at of [edge(index), edge(index + 1)]) pen.lineTo(toX(at), within(PARTS.rate, rate / rateMax))
     })
     stroke(pen, OUTCOMES[ending].colour, OUTCOMES[ending].dash)
   }
@@ -198,6 +200,7 @@ const Plots = (() => {
     const margin = (span.to - span.from) * 0.15
     View.rescale('time')
     View.fold(false)
+    View.choose(-1)
     View.select(Math.min(Run.lowerBound(Run.at, start + span.from - (Run.origin > 0n ? ROUNDING : 0)), Run.n - 1))
     View.look(start + span.from - margin, start + span.to + margin)
     byId('tip').hidden = true

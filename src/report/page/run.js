@@ -143,7 +143,7 @@ const Run = (() => {
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
     threads: data.threads ?? '', end, origin, brokers: data.brokers, roleName, subjects, logged: data.logged,
-    plots: data.plots, chances: data.chances, availability: data.availability, measured: data.measured,
+    lines: data.lines ?? [], changes: data.changes, plots: data.plots, chances: data.chances, availability: data.availability, measured: data.measured,
   }
 })()
 

@@ -42,7 +42,7 @@ const Steps = (() => {
 
   // The text of a message stands on its arrow, clear of the lines of the lanes.
   function labelMessage(row, [x, y, endX, endY]) {
-    const isClear = (at, gap) => Lanes.lanes.every(lane => lane.height === 0 || Math.abs(lane.middle - at) > gap)
+    const isClear = (at, gap) => Lanes.lanes.every(lane => Math.abs(lane.middle - at) > gap)
     const along = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.85, 0.15].map(share => ({ x: x + (endX - x) * share, y: y + (endY - y) * share, side: 0.5, room: 220 }))
     const spots = [34, 16].flatMap(gap => along.filter(spot => isClear(spot.y, gap)))
     Labels.add({ rank: RANK.message, text: Run.shortLabel(row), colour: Lanes.messageColour(row), back: colours.ground, spots })

@@ -11,8 +11,11 @@ const View = (() => {
 
   // `line` is the selected line of `Run.log`, or -1; `shownLog` has the indexes of the lines that the list shows.
   // `by` is the scale: 'time', 'steps' (one for each event), 'labels' or 'story'. While `isFolded`, the diagram shows only the story.
-  // `key` is the index of the chosen key, or -1. `terms` are the words of the query that filter the events.
-  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set(), line: -1, shownLog: [], key: -1, terms: [] }
+  // `key` is the index of the chosen key, or -1. `terms` are the words of the query that filter the events. `miss` says that the
+  // query names a line that the page lacks.
+  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set(), line: -1, shownLog: [], key: -1, terms: [], miss: '' }
+  // A search for a line narrows a window with more than `CROWD` events to `NEIGHBOURS` on each side.
+  const [CROWD, NEIGHBOURS] = [500, 20]
   const shown = new Uint8Array(Run.n).fill(1)
   let shownCount = Run.n
   const listeners = []
@@ -146,6 +149,8 @@ const View = (() => {
     const subject = Run.subjects.find(({ query }) => query === view.query)
     const terms = (subject === undefined && keyOf(view.query) < 0 ? termsOf(view.query) : []).filter(term => !isPlaceInTime(term))
     view.terms = subject === undefined ? terms : [view.query]
+    const line = termsOf(view.query).map(lineOf).find(line => line >= 0)
+    view.miss = line !== undefined && Lines.rowOf(line) < 0 ? `no operation in line ${line}` : ''
     const lower = terms.length > 0 ? Run.texts.map(text => text.toLowerCase()) : []
     const tests = terms.map(term => ({
       place: Run.places.map(name => (name.toLowerCase() === term ? 1 : 0)),
@@ -170,18 +175,33 @@ const View = (() => {
     changed('shown')
   }
 
+  const UNITS = [...(Lines.exist ? ['line'] : []), ...(Run.isUntimed ? [Run.unit] : [])]
+  const TERM = new RegExp([...UNITS.map(unit => `${unit}\\s*\\d+\\b`), '\\S+'].join('|'), 'g')
+
   // A query may name a client, a time, a line or a key as the sentences of the page do.
   function termsOf(query) {
     const asLane = (whole, number) => (Run.isRecorded && Run.places.includes(`c${number}`) ? `c${number}` : whole)
     const text = query.toLowerCase().replace(/\bclient\s+(\d+)\b/g, asLane).replace(/(?<!\S)(\d+\.\d+) s\b/g, '$1s')
-    return text.match(Run.isUntimed ? new RegExp(`${Run.unit}\\s*\\d+\\b|\\S+`, 'g') : /\S+/g) ?? []
+    return text.match(TERM) ?? []
   }
   const keyOf = query => Run.keys.all.findIndex(([name]) => query.trim() === `key ${name}`)
 
-  // `#120` is an event, and `2.6s` or `line 14` a moment.
+  // `#120` is an event, `line 14` a line of the file, and `2.6s` or `event 14` a moment.
   const MOMENT = Run.isUntimed ? new RegExp(`^${Run.unit}\\s*(\\d+)$`) : /^(\d+)(?:\.(\d+))?s$/
-  const isPlaceInTime = term => /^#\d+$/.test(term) || MOMENT.test(term)
+  const lineOf = term => (UNITS.includes('line') ? Number(/^line\s*(\d{1,15})$/.exec(term)?.[1] ?? -1) : -1)
+  const isPlaceInTime = term => /^#\d+$/.test(term) || lineOf(term) >= 0 || MOMENT.test(term)
+
+  // Selects the event of a line. Among very many events its bar could not be seen, so the window then narrows.
+  /** @param {number} line */
+  function goToLine(line) {
+    const row = Lines.rowOf(line)
+    if (row < 0) return
+    if (rowAt(view.to) - rowAt(view.from) > CROWD) show([Math.max(row - NEIGHBOURS, 0), Math.min(row + NEIGHBOURS, Run.n - 1)])
+    Choice.point(row)
+  }
+
   function goTo(term) {
+    if (lineOf(term) >= 0) return goToLine(lineOf(term))
     if (term[0] === '#') return point(Math.min(Number(term.slice(1)), Run.n - 1))
     const [, whole, decimals = ''] = MOMENT.exec(term)
     const stamp = BigInt(Run.isUntimed ? whole : whole + decimals.padEnd(9, '0').slice(0, 9))
@@ -191,7 +211,7 @@ const View = (() => {
   }
 
   function search(query) {
-    if (keyOf(query) >= 0 || keyOf(view.query) >= 0) choose(keyOf(query))
+    if (keyOf(query) >= 0 || keyOf(view.query) >= 0) Choice.open(keyOf(query))
     view.query = query
     if (query !== '') fold(false)
     filter()

@@ -300,6 +300,8 @@ async function keys(file, folder) {
   assert.match(await page.locator('#further').innerText(), /Stale read on key pear[^]*pear: put 1[^]*pear: get nil/)
   await press(page, 'v')
   assert.match(await event(page), /pear: get nil/)
+  assert.match(await page.locator('#ordered').innerText(), /\(pear\)$/)
+  await press(page, 'k')
   await press(page, '0')
   // The colour at the upper edge of each bar.
   const edges = await page.evaluate(() => {

@@ -43,7 +43,7 @@ function listen(page, complaints) {
   page.on('pageerror', error => complaints.push(`error: ${error.stack}`))
   page.on('dialog', dialog => { complaints.push(`dialog: ${dialog.message()}`); dialog.dismiss() })
   page.on('request', request => {
-    const isOwn = request.url().startsWith('file:') && request.url().split('#')[0].endsWith('.html')
+    const isOwn = request.url().startsWith('file:') && request.url().split(/[?#]/)[0].endsWith('.html')
     if (!isOwn && request.url() !== 'about:blank') complaints.push(`request: ${request.url()}`)
   })
 }
