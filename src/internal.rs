@@ -47,7 +47,7 @@ pub mod history {
     pub use crate::history::ClientId;
     pub use crate::history::engine::conflict::{Conflict, until};
     pub use crate::history::engine::decide::{
-        Decision, Engine, Part, Verdict, by_search, by_witness, conflict_of, decide, parts,
+        Decision, Engine, Part, Verdict, by_search, by_shortcuts, by_witness, conflict_of, decide, parts,
     };
     pub use crate::history::engine::finished::{check as check_finished, check_within as check_finished_within};
     pub use crate::history::engine::log::{Anomaly, LogMonitor, OFFSET_MAX, Violation, check as check_log};

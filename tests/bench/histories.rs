@@ -12,6 +12,8 @@
 mod made;
 #[path = "histories/texts.rs"]
 mod texts;
+#[path = "histories/timeouts.rs"]
+mod timeouts;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -40,6 +42,7 @@ fn main() {
         Err(why) => println!("without Porcupine: {why}\n"),
     }
     made_here();
+    with_timeouts();
 }
 
 /// Every history of Porcupine's tests, ours and theirs.
@@ -119,6 +122,42 @@ fn made_here() {
             println!("{what:<52} {operations:>10} {:>12.1}", seconds * 1e3);
         }
     }
+}
+
+/// The slowest mix of clients and timeouts, for each workload, anomaly and length.
+fn with_timeouts() {
+    println!("\n{:<32} {:>10} {:>12}  slowest mix", "with timeouts", "operations", "ms");
+    for &(workload, anomalies) in timeouts::WORKLOADS {
+        for anomaly in [None].into_iter().chain(anomalies.iter().copied().map(Some)) {
+            for operations in [1_000, 100_000, 1_000_000] {
+                let timed = MIXES.map(|(clients, open_percent)| {
+                    let case = timeouts::Case { workload, anomaly, operations, clients, open_percent };
+                    (seconds_to_decide(case), clients, open_percent)
+                });
+                let (seconds, clients, open_percent) =
+                    timed.into_iter().max_by(|one, other| one.0.total_cmp(&other.0)).expect("a mix");
+                let what = anomaly.map_or(format!("{workload:?}"), |anomaly| format!("{workload:?}, {anomaly:?}"));
+                println!(
+                    "{what:<32} {operations:>10} {:>12.1}  {clients} clients, {open_percent} % open",
+                    seconds * 1e3
+                );
+            }
+        }
+    }
+}
+
+/// Infinite if the history stays undecided.
+fn seconds_to_decide(case: timeouts::Case) -> f64 {
+    let history = timeouts::history(case, 1);
+    let started = cpu_seconds();
+    let is_over = || cpu_seconds() - started > SECONDS_MAX;
+    let budget = Budget { bytes_max: BYTES_MAX, is_over: &is_over, ..Budget::BOUNDLESS };
+    match decide(&history, &parts(&history)[0], &budget).verdict {
+        Verdict::Undecided(_) => return f64::INFINITY,
+        Verdict::Linearizable => {}
+        Verdict::NotLinearizable(_) => assert!(case.anomaly.is_some(), "{case:?} is correct"),
+    }
+    cpu_seconds() - started
 }
 
 fn show(name: &str, theirs: f64, ours: f64, note: &str) {
@@ -221,5 +260,12 @@ fn said_of(line: &str) -> Option<(String, Check)> {
         _ => None,
     }
 }
+
+/// Clients, and the percentage of operations that time out.
+const MIXES: [(u32, u64); 6] = [(5, 0), (5, 5), (5, 30), (50, 0), (50, 2), (50, 30)];
+
+/// When a history with timeouts counts as undecided.
+const SECONDS_MAX: f64 = 20.0;
+const BYTES_MAX: u64 = 1 << 30;
 
 const MODULE: &str = "github.com/anishathalye/porcupine";

@@ -14,6 +14,8 @@ mod open_dequeues;
 pub mod random;
 #[path = "history/relations.rs"]
 mod relations;
+#[path = "history/shortcuts.rs"]
+mod shortcuts;
 #[path = "history/small.rs"]
 mod small;
 #[path = "history/unanswered.rs"]

@@ -1,6 +1,7 @@
 //! Divides a history into parts, and gives each part to the cheapest decider that is exact for it. A decider returns
 //! `None` if its conditions do not hold, and then the search decides.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::history::engine::conflict::{self, Conflict};
@@ -8,6 +9,7 @@ use crate::history::engine::precedence::{self, Precedence};
 use crate::history::engine::queue::Queues;
 use crate::history::engine::search::{Found, Object, Op, SearchCost, search};
 use crate::history::engine::sets::{self, Sets};
+use crate::history::engine::shortcuts::{self, Outcome};
 use crate::history::engine::zones::Zones;
 use crate::history::engine::{Budget, Exhausted, locks, order, proof, queue, removals, witness, zones};
 use crate::history::model::collection::{Collection, Kind};
@@ -67,6 +69,8 @@ pub enum Verdict {
 pub struct Refutation {
     /// Operations that no order explains, whatever the others did.
     pub conflict: Vec<Entry>,
+    /// Whether the conflict leaves out the past, and has no order whatever the object held before it.
+    pub forgets_past: bool,
     /// The operation whose return no order gets past, if the decider knows it.
     pub blocked: Option<Entry>,
     /// The longest order that gets there.
@@ -131,7 +135,7 @@ fn decide_with(history: &ObjectHistory, entries: &[Entry], precedence: &Preceden
     let verdict = match found {
         Found::Order(_) => Verdict::Linearizable,
         Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
-        Found::Blocked { .. } => Refutation { conflict: entries.to_vec(), blocked: None, prefix: Vec::new() }.into(),
+        Found::Blocked { .. } => Refutation::new(entries.to_vec()).into(),
     };
     Decision { verdict, engine: Engine::Search, effort }
 }
@@ -156,7 +160,7 @@ fn by_positions(history: &ObjectHistory, entries: &[Entry], budget: &Budget<'_>)
             Some(Sets::Legal) => Decision::by(Engine::Sets, Verdict::Linearizable),
             Some(Sets::Conflict(conflict)) => {
                 let conflict = conflict::beside(entries, &conflict);
-                Decision::by(Engine::Sets, Refutation { conflict, blocked: None, prefix: Vec::new() })
+                Decision::by(Engine::Sets, Refutation::new(conflict))
             }
             None => by_search(history, entries, start, budget),
         },
@@ -169,7 +173,7 @@ fn by_positions(history: &ObjectHistory, entries: &[Entry], budget: &Budget<'_>)
                 let (entry, blocked) = (|index: u32| entries[index as usize], entries[blocked as usize]);
                 let (conflict, prefix) =
                     (conflict::until(entries, blocked.ret), prefix.into_iter().map(entry).collect());
-                Decision::by(Engine::Locks, Refutation { conflict, blocked: Some(blocked), prefix })
+                Decision::by(Engine::Locks, Refutation { blocked: Some(blocked), prefix, ..Refutation::new(conflict) })
             }
         },
         Model::Register | Model::CasRegister | Model::Kv => match zones::decide(entries, history.initial) {
@@ -274,7 +278,7 @@ pub(super) fn up_to_first(
 
 /// The conflict of a part that is not linearizable.
 pub fn conflict_of(history: &ObjectHistory, refutation: &Refutation, budget: &Budget<'_>) -> Conflict {
-    let start = Start::Holds(history.initial);
+    let start = if refutation.forgets_past { Start::Unknown } else { Start::Holds(history.initial) };
     let can_forget = !needs_text(history, &refutation.conflict) && !is_collection(history);
     let precedence = precedence_around(history, &refutation.conflict);
     let is_impossible = |entries: &[Entry], start: Start| {
@@ -329,23 +333,35 @@ fn counted_conflict(history: &ObjectHistory, conflict: &[Entry], start: Start) -
     }
 }
 
-/// Decides by search alone. Of equal times, only the positions count.
+/// Decides without the monitors of whole parts. Of equal times, only the positions count.
 pub fn by_search(history: &ObjectHistory, entries: &[Entry], start: Start, budget: &Budget<'_>) -> Decision {
-    let (found, effort) = searched(history, entries, start, &Precedence::default(), budget);
-    let entry = |index: u32| entries[index as usize];
-    let verdict = match found {
-        Found::Order(_) => Verdict::Linearizable,
-        Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
-        Found::Blocked { op, prefix } => Verdict::NotLinearizable(Refutation {
-            conflict: conflict::until(entries, entry(op).ret),
-            blocked: Some(entry(op)),
-            prefix: prefix.into_iter().map(entry).collect(),
-        }),
-    };
-    Decision { verdict, engine: Engine::Search, effort }
+    let (outcome, effort) = in_stages(history, entries, start, &Precedence::default(), budget);
+    Decision { verdict: verdict_of(entries, outcome), engine: Engine::Search, effort }
 }
 
-/// The result of the search, with the indexes of the entries.
+/// Decides by the shortcuts alone, however easy the part is. `None` if they do not apply to it.
+pub fn by_shortcuts(history: &ObjectHistory, entries: &[Entry], budget: &Budget<'_>) -> Option<Verdict> {
+    let (outcome, _) = shortcut(history, entries, Start::Holds(history.initial), budget)?;
+    Some(verdict_of(entries, outcome))
+}
+
+fn verdict_of(entries: &[Entry], outcome: Outcome) -> Verdict {
+    let entry = |index: u32| entries[index as usize];
+    match outcome {
+        Outcome::Searched(Found::Order(_)) => Verdict::Linearizable,
+        Outcome::Searched(Found::Undecided(exhausted)) => Verdict::Undecided(exhausted),
+        Outcome::Searched(Found::Blocked { op, prefix }) => Verdict::NotLinearizable(Refutation {
+            blocked: Some(entry(op)),
+            prefix: prefix.into_iter().map(entry).collect(),
+            ..Refutation::new(conflict::until(entries, entry(op).ret))
+        }),
+        Outcome::Refuted(excerpt) => {
+            Refutation { forgets_past: excerpt.start == Start::Unknown, ..Refutation::new(excerpt.entries) }.into()
+        }
+    }
+}
+
+/// The result of the search, with the indexes of the entries. If a shortcut refutes them, the prefix is empty.
 pub(super) fn searched(
     history: &ObjectHistory,
     entries: &[Entry],
@@ -353,24 +369,52 @@ pub(super) fn searched(
     precedence: &Precedence,
     budget: &Budget<'_>,
 ) -> (Found, SearchCost) {
-    let task = SearchTask { history, entries, precedence, budget };
-    let initial = match start {
-        Start::Holds(name) => name,
-        Start::Unknown => history.initial,
-    };
-    let is_element = history.model == Model::Set && is_element(entries);
-    if is_collection(history) && !is_element {
-        let kind = if history.model == Model::Queue { Kind::Queue } else { Kind::Set };
-        let (mut object, ops, which) = Collection::new(kind, entries, &history.lists);
-        if precedence.has_ties() {
-            object.look_ahead(precedence);
+    match in_stages(history, entries, start, precedence, budget) {
+        (Outcome::Searched(found), effort) => (found, effort),
+        (Outcome::Refuted(excerpt), effort) => {
+            let answers = excerpt.entries.iter().filter(|entry| entry.ret != OPEN);
+            let last = answers.max_by_key(|entry| entry.ret).expect("invariant: a conflict has an answer");
+            let op = entries.partition_point(|entry| entry.call < last.call) as u32;
+            (Found::Blocked { op, prefix: Vec::new() }, effort)
         }
-        return task.run((object, ops, which));
     }
-    if needs_text(history, entries) {
-        return task.run(Text::new(entries, initial, &history.values));
+}
+
+/// The search decides most short parts soonest, so the shortcuts get their turn only if it takes long.
+fn in_stages(
+    history: &ObjectHistory,
+    entries: &[Entry],
+    start: Start,
+    precedence: &Precedence,
+    budget: &Budget<'_>,
+) -> (Outcome, SearchCost) {
+    let respects_ties = |(outcome, _): &(Outcome, SearchCost)| match outcome {
+        Outcome::Searched(Found::Order(order)) => precedence.allows(order.iter().map(|&it| &entries[it as usize])),
+        _ => true,
+    };
+    let by_shortcut = || shortcut(history, entries, start, budget).filter(respects_ties);
+    let is_long = entries.len() > SHORT_ENTRIES_MAX;
+    if is_long && let Some(decided) = by_shortcut() {
+        return decided;
     }
-    task.run(Register::new(entries, if is_element { Start::Holds(ABSENT) } else { start }))
+    let decided = OnceCell::new();
+    let is_decided = || !is_long && decided.get_or_init(by_shortcut).is_some();
+    let (found, effort) = SearchTask { history, entries, precedence, budget, is_decided: &is_decided }.search(start);
+    decided.into_inner().flatten().unwrap_or((Outcome::Searched(found), effort))
+}
+
+fn shortcut(
+    history: &ObjectHistory,
+    entries: &[Entry],
+    start: Start,
+    budget: &Budget<'_>,
+) -> Option<(Outcome, SearchCost)> {
+    match history.model {
+        Model::Kv if needs_text(history, entries) => shortcuts::of_text(history, entries, budget),
+        Model::Register | Model::CasRegister | Model::Kv => shortcuts::of_register(entries, start, budget),
+        Model::Set if is_element(entries) => shortcuts::of_element(entries, budget),
+        _ => None,
+    }
 }
 
 /// Decides about a register from a witnessed order of its changes: entries by number, each once. The result is an order of all
@@ -392,9 +436,31 @@ struct SearchTask<'s> {
     entries: &'s [Entry],
     precedence: &'s Precedence,
     budget: &'s Budget<'s>,
+    is_decided: &'s dyn Fn() -> bool,
 }
 
 impl SearchTask<'_> {
+    fn search(&self, start: Start) -> (Found, SearchCost) {
+        let SearchTask { history, entries, precedence, .. } = *self;
+        let initial = match start {
+            Start::Holds(name) => name,
+            Start::Unknown => history.initial,
+        };
+        let is_element = history.model == Model::Set && is_element(entries);
+        if is_collection(history) && !is_element {
+            let kind = if history.model == Model::Queue { Kind::Queue } else { Kind::Set };
+            let (mut object, ops, which) = Collection::new(kind, entries, &history.lists);
+            if precedence.has_ties() {
+                object.look_ahead(precedence);
+            }
+            return self.run((object, ops, which));
+        }
+        if needs_text(history, entries) {
+            return self.run(Text::new(entries, initial, &history.values));
+        }
+        self.run(Register::new(entries, if is_element { Start::Holds(ABSENT) } else { start }))
+    }
+
     /// Searches through an object of the entries, and replays the order that it finds.
     fn run(&self, (mut object, mut ops, which): (impl Object, Vec<Op>, Vec<u32>)) -> (Found, SearchCost) {
         let entry = |op: &u32| &self.entries[which[*op as usize] as usize];
@@ -403,7 +469,7 @@ impl SearchTask<'_> {
             predecessors = self.precedence.predecessors(&Vec::from_iter((0..ops.len() as u32).map(|op| *entry(&op))));
             precedence::separate_classes(self.history, &mut ops, &predecessors);
         }
-        let (found, effort) = search(&mut object, &ops, &predecessors, self.budget);
+        let (found, effort) = search(&mut object, &ops, &predecessors, self.budget, self.is_decided);
         let entries = |ops: Vec<u32>| ops.into_iter().map(|op| which[op as usize]).collect();
         let found = match found {
             Found::Order(order) => {
@@ -466,11 +532,15 @@ impl Decision {
 }
 
 impl Refutation {
+    fn new(conflict: Vec<Entry>) -> Refutation {
+        Refutation { conflict, forgets_past: false, blocked: None, prefix: Vec::new() }
+    }
+
     fn of(entries: &[Entry], conflict: &[u32]) -> Refutation {
         let mut conflict: Vec<Entry> = conflict.iter().map(|&index| entries[index as usize]).collect();
         conflict.sort_by_key(|entry| entry.call);
         conflict.dedup();
-        Refutation { conflict, blocked: None, prefix: Vec::new() }
+        Refutation::new(conflict)
     }
 }
 
@@ -482,3 +552,6 @@ impl From<Refutation> for Verdict {
 
 /// Operations that the search may try to make sure of what a monitor found, however small the budget.
 const CONFLICT_STEPS_MAX: u64 = 1_000_000;
+
+/// A longer part goes to the shortcuts at once.
+const SHORT_ENTRIES_MAX: usize = 2_000;

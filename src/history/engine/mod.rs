@@ -15,6 +15,11 @@
 //! | `removals` | sets with removals, if an element is read after its removal or missed before it | O(n log n) |
 //! | [`locks`] | locks | O(n log n) |
 //! | [`search`] | all objects | exponential in the number of concurrent operations |
+//! | `shortcuts` | registers and texts that the search does not decide at once, with the next four | |
+//! | `shortage` | registers, if a value is seen more often than it can have been written | O(n log n) |
+//! | `segments` | registers | exponential, but with few choices for each write |
+//! | `windows` | registers, if the operations of a short time have no order | as `segments` |
+//! | `pieces` | texts whose appended pieces are distinct, as registers | O(n log n) |
 //! | [`witness`] | whether a witnessed order of the changes explains the whole history | O(n log n) |
 //!
 //! No verdict leaves without proof: an order is replayed ([`proof`]), and a history without one is reduced to the few operations
@@ -32,6 +37,8 @@ pub(crate) mod log_conflict;
 pub(crate) mod log_order;
 pub(crate) mod longest;
 pub(crate) mod order;
+mod pieces;
+mod plan;
 pub(crate) mod precedence;
 pub(crate) mod producer;
 pub(crate) mod proof;
@@ -39,8 +46,14 @@ pub(crate) mod queue;
 pub(crate) mod queue_prefix;
 mod removals;
 pub(crate) mod search;
+mod segment_moves;
+mod segments;
 pub(crate) mod sets;
+mod shortage;
+mod shortcuts;
 pub(crate) mod sweep;
+mod uses;
+mod windows;
 pub(crate) mod witness;
 pub(crate) mod zones;
 
@@ -70,7 +83,7 @@ pub enum Exhausted {
     Memory,
     /// [`Budget::is_over`].
     Time,
-    /// More than [`search::WIDTH_MAX`] operations are under way at once, or never returned.
+    /// More than [`search::WIDTH_MAX`] operations are under way at once.
     Width,
 }
 

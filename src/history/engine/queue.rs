@@ -15,9 +15,9 @@
 //!
 //! For rule 4 there must be a moment at which the queue can have been empty: the elements put in before it that stayed are due
 //! then. The later the moment between two of these insertions, the more removals were called before it. So each insertion is
-//! followed by a time in which the queue cannot have been empty. That time follows from the deadlines of rule 3 alone: an element
-//! that is due at an earlier moment was put in earlier, and is due at a later one as well. This time counts like one in which
-//! the element was certainly in the queue.
+//! followed by a time in which the queue cannot have been empty. After the nth such insertion, that time ends with
+//! the call of the nth removal: the deadlines of rule 3 ascend with the insertions, so the removals serve the elements
+//! in this order. This time counts like one in which the element was certainly in the queue.
 //!
 //! A removal of a known element that may not have happened is not decided here.
 
@@ -173,9 +173,7 @@ fn never_empty(
     let mut next = (OPEN, OPEN);
     for (place, way) in stayed.iter().enumerate().rev() {
         let from = entry(way.inserted).ret;
-        // Those that were put in later are due by rule 3 alone.
-        let later = due.iter().filter(|due| entry(due.inserted).ret > from).map(|due| due.deadline);
-        let to = match occupied_until(place + 1, later, takes) {
+        let to = match takes.get(place).copied().unwrap_or(OPEN) {
             until if until < next.0 => until,
             _ => next.0.max(next.1),
         };
@@ -213,30 +211,6 @@ fn never_empty(
         }
     }
     None
-}
-
-/// The moment before which the queue was not empty, if `count` elements had been put in and stayed: later there are removals for all
-/// of them, and for the others that are due, whose deadlines ascend.
-fn occupied_until(count: usize, others: impl Iterator<Item = u32>, takes: &[u32]) -> u32 {
-    if takes.len() < count {
-        return OPEN;
-    }
-    let mut others: Vec<u32> = others.collect();
-    if others.is_empty() {
-        return count.checked_sub(1).map_or(0, |last| takes[last]);
-    }
-    let Some(mut spare) = takes.len().checked_sub(count + others.len()) else { return OPEN };
-    for &call in takes.iter().rev() {
-        while others.last().is_some_and(|&deadline| deadline > call) {
-            others.pop();
-            spare += 1;
-        }
-        match spare.checked_sub(1) {
-            Some(less) => spare = less,
-            None => return call,
-        }
-    }
-    0
 }
 
 impl OvertakenElement<'_> {

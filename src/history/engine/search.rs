@@ -31,6 +31,8 @@
 use hashbrown::HashTable;
 
 use crate::history::engine::bits::Bits;
+use crate::history::engine::plan::Plan;
+use crate::history::engine::uses::{UsedSet, Uses};
 use crate::history::engine::{Budget, Exhausted};
 use crate::history::objects::{OPEN, mix};
 
@@ -87,26 +89,35 @@ pub struct SearchCost {
 ///
 /// Each operation must follow its predecessor, unless that is [`OPEN`]. A predecessor is called earlier, and returns. If there
 /// are any, the operation that is blocked may not be the one to blame.
+///
+/// A search that takes long calls `is_decided` once, and ends as undecided if another decider has the verdict.
 pub(super) fn search(
     object: &mut impl Object,
     ops: &[Op],
     predecessors: &[u32],
     budget: &Budget<'_>,
+    is_decided: &dyn Fn() -> bool,
 ) -> (Found, SearchCost) {
     let plan = Plan { predecessors: predecessors.to_vec(), ..Plan::new(ops) };
-    match plan.width.max(plan.optional.len()) {
-        0..=64 => run::<1>(object, ops, &plan, budget),
-        65..=128 => run::<2>(object, ops, &plan, budget),
-        129..=256 => run::<4>(object, ops, &plan, budget),
-        257..=1024 => run::<16>(object, ops, &plan, budget),
-        1025..=4096 => run::<64>(object, ops, &plan, budget),
-        4097..=WIDTH_MAX => run::<512>(object, ops, &plan, budget),
+    match plan.width {
+        0..=64 => run::<1>(object, ops, &plan, budget, is_decided),
+        65..=128 => run::<2>(object, ops, &plan, budget, is_decided),
+        129..=256 => run::<4>(object, ops, &plan, budget, is_decided),
+        257..=1024 => run::<16>(object, ops, &plan, budget, is_decided),
+        1025..=4096 => run::<64>(object, ops, &plan, budget, is_decided),
+        4097..=WIDTH_MAX => run::<512>(object, ops, &plan, budget, is_decided),
         _ => (Found::Undecided(Exhausted::Width), SearchCost::default()),
     }
 }
 
-fn run<const N: usize>(object: &mut impl Object, ops: &[Op], plan: &Plan, budget: &Budget<'_>) -> (Found, SearchCost) {
-    let mut search = Search::<_, N>::new(object, ops, plan, budget);
+fn run<const N: usize>(
+    object: &mut impl Object,
+    ops: &[Op],
+    plan: &Plan,
+    budget: &Budget<'_>,
+    is_decided: &dyn Fn() -> bool,
+) -> (Found, SearchCost) {
+    let mut search = Search { is_decided: Some(is_decided), ..Search::<_, N>::new(object, ops, plan, budget) };
     let mut found = search.run(usize::MAX);
     let mut effort = search.effort();
     if let Found::Blocked { op, .. } = found {
@@ -121,61 +132,6 @@ fn run<const N: usize>(object: &mut impl Object, ops: &[Op], plan: &Plan, budget
     (found, effort)
 }
 
-/// Prepared before the search: the events in order, and a slot for every operation while it is under way.
-struct Plan {
-    /// Operation · 2, plus 1 for its return. Operations that never return have no events.
-    events: Vec<u32>,
-    /// Slot by operation.
-    slots: Vec<u16>,
-    /// Slots in all: the most operations that are under way at once.
-    width: usize,
-    /// Operations that never return, by class and call.
-    optional: Vec<u32>,
-    /// Where those of each class begin and end.
-    classes: Vec<(u32, u32)>,
-    /// By operation; empty without ties.
-    predecessors: Vec<u32>,
-}
-
-impl Plan {
-    fn new(ops: &[Op]) -> Plan {
-        let mut returns: Vec<(u32, u32)> =
-            (0..).zip(ops).filter(|(_, op)| op.ret != OPEN).map(|(index, op)| (op.ret, index)).collect();
-        returns.sort();
-        let mut plan = Plan {
-            events: Vec::with_capacity(returns.len() * 2),
-            slots: vec![0; ops.len()],
-            width: 0,
-            optional: Vec::new(),
-            classes: Vec::new(),
-            predecessors: Vec::new(),
-        };
-        let mut free: Vec<u16> = Vec::new();
-        let mut calls = (0..).zip(ops).filter(|(_, op)| op.ret != OPEN).peekable();
-        for (ret, returned) in returns {
-            while let Some((index, _)) = calls.next_if(|(_, op)| op.call < ret) {
-                let slot = free.pop().unwrap_or_else(|| {
-                    plan.width += 1;
-                    (plan.width - 1).min(usize::from(u16::MAX)) as u16
-                });
-                plan.slots[index] = slot;
-                plan.events.push((index as u32) << 1);
-            }
-            free.push(plan.slots[returned as usize]);
-            plan.events.push(returned << 1 | 1);
-        }
-        plan.optional =
-            (0..).zip(ops).filter(|(_, op)| op.ret == OPEN && !op.is_read).map(|(index, _)| index).collect();
-        plan.optional.sort_by_key(|&index| (ops[index as usize].class, index));
-        let mut end = 0;
-        for class in plan.optional.chunk_by(|&one, &other| ops[one as usize].class == ops[other as usize].class) {
-            plan.classes.push((end, end + class.len() as u32));
-            end += class.len() as u32;
-        }
-        plan
-    }
-}
-
 /// A state of the search (rule 1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct SearchState<const N: usize> {
@@ -186,7 +142,7 @@ struct SearchState<const N: usize> {
     /// Slots of the operations under way that have their place.
     done: Bits<N>,
     /// Optional operations that were used, by their number in the plan.
-    used: Bits<N>,
+    used: UsedSet,
 }
 
 /// A blocked return, and what may be chosen there.
@@ -212,6 +168,8 @@ struct Search<'s, O, const N: usize> {
     ops: &'s [Op],
     plan: &'s Plan,
     budget: &'s Budget<'s>,
+    /// `None` once it was called.
+    is_decided: Option<&'s dyn Fn() -> bool>,
     now: SearchState<N>,
     /// Slot → operation.
     open: Vec<u32>,
@@ -220,6 +178,7 @@ struct Search<'s, O, const N: usize> {
     frames: Vec<Frame<N>>,
     choices: Vec<Choice>,
     tried: VisitedStates<N>,
+    uses: Uses,
     steps: u64,
     /// The number of steps at which it looks at the clock again.
     next_look: u64,
@@ -236,13 +195,15 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
             ops,
             plan,
             budget,
-            now: SearchState { at: 0, state: 0, done: Bits::EMPTY, used: Bits::EMPTY },
+            is_decided: None,
+            now: SearchState { at: 0, state: 0, done: Bits::EMPTY, used: UsedSet::EMPTY },
             open: vec![0; plan.width],
             occupied: Bits::EMPTY,
             path: Vec::with_capacity(ops.len()),
             frames: Vec::new(),
             choices: Vec::new(),
             tried: VisitedStates { nodes: Vec::new(), table: HashTable::new() },
+            uses: Uses::new(plan.optional.len()),
             steps: 0,
             next_look: STEPS_PER_LOOK / 16,
             furthest: 0,
@@ -255,7 +216,8 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
         for start in self.object.starts() {
             self.go_back_to(0);
             self.path.clear();
-            self.now = SearchState { at: 0, state: start, done: Bits::EMPTY, used: Bits::EMPTY };
+            self.uses.go_back_to(UsedSet::EMPTY, |_| {});
+            self.now = SearchState { at: 0, state: start, done: Bits::EMPTY, used: UsedSet::EMPTY };
             loop {
                 match self.settle() {
                     None => return Found::Order(std::mem::take(&mut self.path)),
@@ -284,7 +246,8 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
 
     fn bytes(&self) -> u64 {
         let frames = self.frames.capacity() * size_of::<Frame<N>>() + self.choices.capacity() * size_of::<Choice>();
-        self.tried.bytes() + self.object.bytes() + (frames + self.path.capacity() * size_of::<u32>()) as u64
+        let states = self.tried.bytes() + self.uses.bytes() + self.object.bytes();
+        states + (frames + self.path.capacity() * size_of::<u32>()) as u64
     }
 
     fn exhausted(&mut self) -> Option<Exhausted> {
@@ -299,6 +262,9 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
             return None;
         }
         self.next_look = self.steps + STEPS_PER_LOOK;
+        if self.steps > BRIEF_STEPS && self.is_decided.take().is_some_and(|is_decided| is_decided()) {
+            return Some(Exhausted::Steps);
+        }
         (self.budget.is_over)().then_some(Exhausted::Time)
     }
 
@@ -366,7 +332,7 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
         if let Some(read) = self.hopeless_read() {
             return self.note_stuck(read);
         }
-        if !self.tried.insert(&self.now) {
+        if !self.tried.insert(&self.now, &self.uses) {
             return;
         }
         let first = self.choices.len();
@@ -420,7 +386,7 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
         let (mut low, mut high) = (first, end);
         while low < high {
             let middle = low.midpoint(high);
-            if self.now.used.has(middle as usize) { low = middle + 1 } else { high = middle }
+            if self.uses.has(middle) { low = middle + 1 } else { high = middle }
         }
         (low < end).then(|| (low, self.plan.optional[low as usize]))
     }
@@ -440,12 +406,13 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
             self.choices.truncate(next);
             self.go_back_to(state.at);
             self.now = state;
+            self.uses.go_back_to(state.used, |_| {});
             self.path.truncate(path);
             self.path.push(choice.op);
             self.now.state = choice.state;
             match choice.optional {
                 0 => self.now.done.set(usize::from(self.plan.slots[choice.op as usize])),
-                number => self.now.used.set(number as usize - 1),
+                number => self.now.used = self.uses.add(number - 1),
             }
             return true;
         }
@@ -509,7 +476,7 @@ struct Node<const N: usize> {
 
 impl<const N: usize> VisitedStates<N> {
     /// Adds a state. False if it is known, or covered by a known one (rule 5).
-    fn insert(&mut self, state: &SearchState<N>) -> bool {
+    fn insert(&mut self, state: &SearchState<N>, uses: &Uses) -> bool {
         let (nodes, table) = (&mut self.nodes, &mut self.table);
         let added = nodes.len() as u32;
         let hash = hash(state);
@@ -521,7 +488,7 @@ impl<const N: usize> VisitedStates<N> {
         let mut at = first;
         loop {
             let node = &nodes[at as usize];
-            if node.state.used.is_within(&state.used) {
+            if uses.includes(node.state.used) {
                 return false;
             }
             match node.other {
@@ -548,8 +515,11 @@ fn hash<const N: usize>(state: &SearchState<N>) -> u64 {
     state.done.words().iter().fold(mix(0, place), |hash, &word| mix(hash, word))
 }
 
-/// Operations under way at once, or optional ones, that a search can handle.
+/// Operations under way at once that a search can handle. Those that never return do not count.
 pub const WIDTH_MAX: usize = 32_768;
+
+/// The steps after which other deciders get their turn.
+const BRIEF_STEPS: u64 = 20_000;
 
 /// How many operations the search tries between two looks at the caller's clock.
 const STEPS_PER_LOOK: u64 = 512;

@@ -11,7 +11,7 @@ use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, OPEN};
 
 /// The state of all values that were never read.
-const OTHER: u32 = 0;
+pub const OTHER: u32 = 0;
 
 /// The operations of one register, as the search needs them.
 #[derive(Clone, Debug)]
@@ -27,8 +27,9 @@ pub struct Register {
     returns: Vec<u32>,
 }
 
+/// An operation in terms of states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Step {
+pub enum Step {
     Is(u32),
     IsNot(u32),
     Set(u32),
@@ -63,6 +64,16 @@ impl Register {
         let mut register = Register { observed, steps, start, calls: Vec::new(), first_calls: Vec::new(), returns };
         register.sort_calls(&ops);
         (register, ops, which)
+    }
+
+    /// The steps, by operation.
+    pub fn steps(&self) -> &[Step] {
+        &self.steps
+    }
+
+    /// The number of states.
+    pub fn state_count(&self) -> usize {
+        self.observed.len() + 1
     }
 
     fn sort_calls(&mut self, ops: &[Op]) {
@@ -129,10 +140,18 @@ impl Object for Register {
 
 impl Step {
     /// The state after the operation, if the operation determines it.
-    fn leaves(self) -> Option<u32> {
+    pub fn leaves(self) -> Option<u32> {
         match self {
             Step::Is(_) | Step::IsNot(_) => None,
             Step::Set(value) | Step::Swap(_, value) => Some(value),
+        }
+    }
+
+    /// The only state in which the operation is possible, if there is only one.
+    pub fn needs(self) -> Option<u32> {
+        match self {
+            Step::IsNot(_) | Step::Set(_) => None,
+            Step::Is(value) | Step::Swap(value, _) => Some(value),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Operations of one key that were never answered: as many as a search can handle, and one more.
+//! Operations of one key that were never answered. A search limits only the operations that are under way and return.
 
 use kraftbed::internal::history::{
     Action, Budget, Clock, Decision, Engine, Entry, Exhausted, Model, NIL, OPEN, ObjectHistory, Verdict, WIDTH_MAX,
@@ -30,14 +30,17 @@ fn decided(history: &ObjectHistory) -> Decision {
 }
 
 #[test]
-fn as_many_unanswered_operations_as_the_limit_says_are_decided() {
-    assert_eq!(WIDTH_MAX, 32_768, "scenarios/REFERENCE.md names it");
-    assert_eq!(decided(&history(WIDTH_MAX, 2)).verdict, Verdict::Linearizable, "five of them happened");
-    assert!(matches!(decided(&history(WIDTH_MAX, 1)).verdict, Verdict::NotLinearizable(_)), "1 was not written again");
+fn any_number_of_unanswered_operations_is_decided() {
+    assert_eq!(decided(&history(2 * WIDTH_MAX, 2)).verdict, Verdict::Linearizable, "five of them happened");
+    let refuted = decided(&history(2 * WIDTH_MAX, 1)).verdict;
+    assert!(matches!(refuted, Verdict::NotLinearizable(_)), "1 was not written again");
 }
 
 #[test]
-fn one_more_is_undecided_at_once() {
-    let decision = decided(&history(WIDTH_MAX + 1, 2));
+fn too_many_operations_under_way_are_undecided_at_once() {
+    let mut history = history(WIDTH_MAX + 1, 2);
+    let end = 2 * history.entries.len() as u32;
+    history.entries.iter_mut().filter(|entry| entry.ret == OPEN).for_each(|entry| entry.ret = end + entry.call);
+    let decision = decided(&history);
     assert_eq!((decision.verdict, decision.effort.steps), (Verdict::Undecided(Exhausted::Width), 0));
 }
