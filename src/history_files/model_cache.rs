@@ -59,6 +59,7 @@ pub(super) struct CachedModel<M: Source> {
 }
 
 impl<M: Source> CachedModel<M> {
+    /// Asks only for the initial state.
     pub fn new(source: M) -> CachedModel<M> {
         let mut states = Numbered::default();
         let initial = states.number(source.initial());
@@ -70,6 +71,7 @@ impl<M: Source> CachedModel<M> {
         self.operations.number((operation.into(), unchanging))
     }
 
+    /// A state as the model writes it.
     pub fn describe(&self, state: State) -> String {
         self.source.describe(self.states.value(state))
     }

@@ -44,6 +44,7 @@ struct Level {
 }
 
 impl Agenda {
+    /// Adds a task to a level.
     pub fn push(&mut self, level: usize, task: Task) {
         if self.levels.len() <= level {
             self.levels.resize_with(level + 1, Level::default);
@@ -72,6 +73,7 @@ impl Agenda {
         self.levels.iter_mut().for_each(|level| level.steps = 0);
     }
 
+    /// The memory of the tasks.
     pub fn bytes(&self) -> usize {
         self.levels.iter().map(|level| level.tasks.capacity() * size_of::<Task>()).sum()
     }

@@ -67,6 +67,7 @@ struct Node {
 }
 
 impl Nodes {
+    /// An empty table.
     pub fn new(open_use: OpenUse) -> Nodes {
         Nodes {
             sets: UsedSets::new(),
@@ -165,6 +166,7 @@ impl Nodes {
         order
     }
 
+    /// The memory of the nodes and their lists.
     pub fn bytes(&self) -> usize {
         let lists = (self.pending.capacity() + self.placed.capacity()) * size_of::<u32>();
         self.nodes.capacity() * size_of::<Node>() + lists + self.table.allocation_size() + self.sets.bytes()

@@ -25,6 +25,7 @@ pub(super) struct Plan<'c> {
 }
 
 impl<'c> Plan<'c> {
+    /// Sorts calls that are in the order of their invocations.
     pub fn new(calls: &'c [Call]) -> Plan<'c> {
         assert!(calls.is_sorted_by_key(|call| call.invoked), "calls are in the order of their invocations");
         let mut by_rank = Vec::from_iter((0..calls.len()).filter(|&index| calls[index].returned.is_some()));
@@ -49,14 +50,17 @@ impl<'c> Plan<'c> {
         self.by_rank.len() as Rank
     }
 
+    /// The index among the calls of the operation of a rank.
     pub fn index(&self, rank: Rank) -> usize {
         self.by_rank[rank as usize]
     }
 
+    /// The operation of a rank.
     pub fn call(&self, rank: Rank) -> &Call {
         &self.calls[self.index(rank)]
     }
 
+    /// The rank of a call; `None` if it is open.
     pub fn rank(&self, index: usize) -> Option<Rank> {
         self.ranks[index]
     }

@@ -58,6 +58,7 @@ struct Turn<'t> {
 }
 
 impl<'g> Search<'g> {
+    /// A search that has not asked the model yet.
     pub fn new(goal: Goal<'g>, open_use: OpenUse) -> Search<'g> {
         let (nodes, agenda) = (Nodes::new(open_use), Agenda::default());
         Search { goal, open_use, nodes, agenda, furthest: None, questions: 0, next_look: 0 }
@@ -101,10 +102,12 @@ impl<'g> Search<'g> {
         self.furthest.map_or(Vec::new(), |(_, node)| self.nodes.order(node))
     }
 
+    /// Its work so far: the questions to the model, and the comparisons of nodes.
     pub fn steps(&self) -> u64 {
         self.questions + self.nodes.comparisons / COMPARISONS_PER_STEP
     }
 
+    /// Its memory, without that of the model.
     pub fn bytes(&self) -> u64 {
         (self.nodes.bytes() + self.agenda.bytes()) as u64
     }

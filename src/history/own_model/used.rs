@@ -24,6 +24,7 @@ struct Link {
 }
 
 impl UsedSets {
+    /// A table that has only [`NONE_USED`].
     pub fn new() -> UsedSets {
         UsedSets { links: vec![Link { earlier: NONE_USED, group: 0, size: 0 }], differences: Default::default() }
     }
@@ -56,6 +57,7 @@ impl UsedSets {
         of_inner.iter().all(|group| offered.any(|other| other == group))
     }
 
+    /// The number of operations in a multiset.
     pub fn size(&self, used: Used) -> u32 {
         self.links[used as usize].size
     }
@@ -71,6 +73,7 @@ impl UsedSets {
         counts
     }
 
+    /// The memory of all multisets.
     pub fn bytes(&self) -> usize {
         self.links.capacity() * size_of::<Link>()
     }

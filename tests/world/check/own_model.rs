@@ -13,7 +13,8 @@ use crate::program::Desk;
 
 /// A desk with the guide's `model.py` and `versions.jsonl`.
 fn desk_of_guide(name: &str) -> Desk {
-    let (desk, guide) = (Desk::new(name), include_str!("../../histories/MODELS.md"));
+    let desk = Desk::new(name);
+    let guide = std::fs::read_to_string(fixture("MODELS.md")).expect("the guide");
     for (language, file) in [("python", "model.py"), ("jsonl", "versions.jsonl")] {
         let (_, rest) = guide.split_once(&format!("```{language}\n")).expect("a block");
         desk.write(file, rest.split_once("```").expect("its end").0);
