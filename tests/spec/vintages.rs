@@ -428,15 +428,15 @@ fn times_are_read_in_any_form() {
 }
 
 #[test]
-fn what_another_tool_checks_is_refused_with_its_name() {
+fn a_history_that_fits_no_model_is_refused_with_the_way_to_check_it() {
     let ok = |f: &str, value: &str| {
         format!(
             "{{:process 0, :type :invoke, :f {f}, :value {value}}}\n{{:process 0, :type :ok, :f {f}, :value {value}}}\n"
         )
     };
-    let transactions = "these are transactions, which kraftbed does not decide: Elle (elle-cli --model list-append";
-    let counter = "these are a counter, which kraftbed does not decide: Jepsen's counter checker";
-    let versions = "these are registers with versions, which kraftbed does not decide: Jepsen's test of etcd";
+    let transactions = "these are transactions, which fit no model: `kraftbed check` without --model";
+    let counter = "these are operations of a counter, which fit no model";
+    let versions = "these are registers with versions, which fit no model: a model of your own (--model-command)";
     let cases = [
         (ok(":txn", "[[:append 1 2] [:r 1 nil]]"), transactions),
         (ok(":txn", "[[:w :x 2]]"), transactions),
@@ -450,9 +450,9 @@ fn what_another_tool_checks_is_refused_with_its_name() {
             "{\"client\":0,\"invoked\":1,\"returned\":2,\"f\":\"incr\",\"value\":1,\"outcome\":\"ok\"}".to_owned(),
             counter,
         ),
-        (ok(":append", "1") + &ok(":read", "[1]"), "lists that grow, which kraftbed does not decide: Elle"),
+        (ok(":append", "1") + &ok(":read", "[1]"), "lists that grow, which fit no model: a model of your own"),
         (ok(":append", "[:x 1]") + &ok(":read", "[:x [1 2]]"), "lists that grow"),
-        (ok(":broadcast", "1"), "messages that are broadcast, which kraftbed does not decide: Maelstrom"),
+        (ok(":broadcast", "1"), "messages that are broadcast, which fit no model"),
         (ok(":transfer", "{:from 1, :to 2, :amount 3}"), "transfers between accounts"),
         (ok(":generate", "nil"), "unique ids"),
         (ok(":echo", "nil"), "echoes"),
@@ -469,7 +469,7 @@ fn what_another_tool_checks_is_refused_with_its_name() {
     for (text, said) in cases {
         let error = wrong(&text);
         assert!(error.contains(said), "{text}{error}");
-        assert!(error.ends_with(" checks them"), "{error}");
+        assert!(error.ends_with(" checks them") || error.ends_with(" checks their promise"), "{error}");
     }
 }
 

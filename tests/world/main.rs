@@ -58,6 +58,7 @@ mod printed_commands;
 #[path = "../support/program.rs"]
 mod program;
 mod progress;
+mod promises;
 #[path = "../support/purposes.rs"]
 mod purposes;
 mod reading;

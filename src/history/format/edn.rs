@@ -13,6 +13,7 @@ use crate::history::format::body::pass_colon;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::spelled;
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_length};
+use crate::sort::Sort;
 
 /// A place in a file.
 #[derive(Clone)]
@@ -273,7 +274,7 @@ impl<'b> Cursor<'b> {
             self.allow(values.kept_bytes() + entries.len() * 6 * size_of::<Form>())?;
         }
         self.at += 1;
-        entries.sort();
+        entries.sort_stable_by(|one, other| values.names.text(one.0).cmp(values.names.text(other.0)));
         if let Some(twice) = entries.windows(2).find(|pair| pair[0].0 == pair[1].0) {
             let what = format!("the key {} is twice in the map", values.names.text(twice[1].0));
             return Err(Bad { at: twice[1].1, wrong: ParseErrorKind::Twice { what } });

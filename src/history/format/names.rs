@@ -16,7 +16,7 @@ pub enum Form {
     Row(u32, u32),
     /// The same, of a set: single things in the order of their names.
     Set(u32, u32),
-    /// The same, of a map: each key before its value, in the order of the keys' names. See [`Values::with_maps`].
+    /// The same, of a map: each key before its value, in the order of the keys' texts. See [`Values::with_maps`].
     Map(u32, u32),
 }
 

@@ -270,7 +270,7 @@ impl fmt::Display for ParseErrorKind {
                 Short(text)
             ),
             ParseErrorKind::Elsewhere { what, tool } => {
-                write!(f, "these are {what}, which kraftbed does not decide: {tool} checks them")
+                write!(f, "these are {what}, which fit no model: {tool} checks them")
             }
             ParseErrorKind::OtherPromise { what } => {
                 write!(f, "these are {what}, which fit no model: `kraftbed check` without --model checks their promise")

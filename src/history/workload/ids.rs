@@ -4,6 +4,7 @@ use crate::history::format::ParseError;
 use crate::history::objects::Names;
 use crate::history::workload::judgement::{Finding, Judgement, Tally};
 use crate::history::workload::recorded::Recorded;
+use crate::sort::Sort;
 
 pub(super) fn judge(history: &Recorded) -> Result<Judgement, ParseError> {
     history.expect_only(&["generate"], "generate in a history of unique ids")?;
@@ -21,7 +22,9 @@ pub(super) fn judge(history: &Recorded) -> Result<Judgement, ParseError> {
             continue;
         }
         duplicated.add(|| {
-            let earlier = &history.operations[*first];
+            let mut both = [&history.operations[*first], operation];
+            both.sort_stable_by_key(|it| it.end().map(|end| end.event));
+            let [earlier, operation] = both;
             let message = format!(
                 "duplicated id: {}, client {} got {id}. Client {} got it too, {}",
                 history.when(earlier),
