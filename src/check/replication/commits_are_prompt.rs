@@ -5,7 +5,7 @@
 //!
 //! kraftbed's own node commits in the step that makes the majority. Another core has a twentieth of an election timeout of
 //! [running time](crate::check::core_step), and only the acknowledgements of [reliable](crate::check::core_process) peers count.
-//! If its calls time out, it may also ignore the response to entries that it has sent again.
+//! If its calls time out, it may also ignore the responses to entries that it sends again.
 //!
 //! A Fetch counts only after a record of the leader's own epoch, because such a Fetch cannot diverge. One below the start of the log
 //! gets a snapshot, and does not count (R15).
@@ -146,6 +146,9 @@ impl Leadership {
         let sent = of_node(&mut self.sent, message.peer);
         if entries.from < entries.end.min(sent.end) {
             sent.repeated_end = sent.repeated_end.max(entries.end.min(sent.end));
+            // The response to the first call may have come after the leader has given that call up.
+            let known = of_node(&mut self.acknowledged, message.peer);
+            *known = entries.from.min(*known);
         }
         sent.end = sent.end.max(entries.end);
     }
@@ -254,6 +257,12 @@ mod tests {
             stage.sends(0, appends(1, 2..variant.pick(4, 3)))?;
             stage.sends(0, appends(1, 3..4))?;
             stage.gets(0, 1000, accepts(1, 4))?;
+            stage.runs_until(0, 1100)
+        });
+        Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
+            stage.sends(0, appends(1, 3..4))?;
+            stage.gets(0, 1000, accepts(1, 4))?;
+            stage.sends(0, appends(1, variant.pick(3, 4)..4))?;
             stage.runs_until(0, 1100)
         });
     }

@@ -42,6 +42,8 @@ struct Pending {
     /// How far a sync of the file must reach: to its length after the change, or in a tree to the stamp of the change.
     reach: usize,
     is_synced: bool,
+    /// A failed sync has lost these entries. Until the core writes them again, no entry behind them becomes durable.
+    is_lost: bool,
 }
 
 /// The file that holds a change, or none for a state that a starting node has found.
@@ -65,6 +67,7 @@ impl ShownLog {
         let equal = self.marks.iter_from(first).zip(entries).take_while(|(old, new)| old == new).count();
         let cut = self.marks.get(first + equal).map(|mark| mark.base);
         self.shorten(first + equal);
+        self.pending.retain(|pending| !pending.is_lost || first > self.durable);
         self.marks.extend(entries[equal..].iter().copied());
         self.add(Change::Log(self.marks.len()), holder);
         cut
@@ -107,7 +110,7 @@ impl ShownLog {
 
     /// After a failed sync of a file, no later sync makes its unsynced changes durable.
     pub fn fail_sync(&mut self, file: InodeId, tree: &Tree) {
-        self.pending.retain(|pending| pending.file != FileName::Numbered(file) || tree.is_synced(file, pending.reach));
+        self.lose(|pending| pending.file == FileName::Numbered(file) && !tree.is_synced(file, pending.reach));
     }
 
     /// Only the durable state is certain after a power loss. The node's next start tells what else has survived.
@@ -135,6 +138,11 @@ impl ShownLog {
         DiskView { log: &self.marks, durable: self.durable, quorum: self.vote.as_ref(), lapse: None, damage }
     }
 
+    fn lose(&mut self, is_lost: impl Fn(&Pending) -> bool) {
+        self.pending.iter_mut().for_each(|pending| pending.is_lost |= is_lost(pending));
+        self.pending.retain(|pending| !pending.is_lost || matches!(pending.change, Change::Log(_)));
+    }
+
     fn shorten(&mut self, kept: usize) {
         self.marks.truncate(kept);
         self.durable = self.durable.min(kept);
@@ -154,7 +162,7 @@ impl ShownLog {
                     (Some(tree), FileName::Numbered(inode)) => tree.last_change(inode),
                     _ => disk.names.get(&file).map_or(0, |&number| disk.files[number].cache.len()),
                 };
-                self.pending.push(Pending { change, file, reach, is_synced: false });
+                self.pending.push(Pending { change, file, reach, is_synced: false, is_lost: false });
             }
             (None, Some(last)) => self.pending.push(Pending { change, ..*last }),
             (None, None) => self.make_durable(change),
@@ -164,7 +172,7 @@ impl ShownLog {
 
     fn settle(&mut self, disk: &Disk) {
         for mut next in std::mem::take(&mut self.pending) {
-            let is_durable = next.follow(disk);
+            let is_durable = !next.is_lost && next.follow(disk);
             let follows_gap = matches!(next.change, Change::Log(_))
                 && self
                     .pending
@@ -326,5 +334,14 @@ mod tests {
             node.log.write(Offset::ZERO, &marks(0, &[1, 1]), Holder { file: None, disk: &node.disk });
             assert_eq!(node.durable(), durable);
         }
+    }
+
+    #[test]
+    fn entries_behind_those_of_a_failed_sync_are_durable_only_when_all_are_written_again() {
+        let mut node = Node::default();
+        node.store(0, 0, &[1]).sync(0).sync_names().store(0, 1, &[1]);
+        node.log.lose(|_| true);
+        assert_eq!(node.store(0, 2, &[1]).sync(0).durable(), 1);
+        assert_eq!(node.store(0, 1, &[1, 1]).sync(0).durable(), 3);
     }
 }
