@@ -48,7 +48,7 @@ impl StrayCalls {
                 member if member == *self.raft.node_id() => _ = self.raft.trigger().elect(fastrand::bool()).await,
                 member => _ = Request::Elect.call::<()>(member, self.election_timeout).await,
             },
-            _ => self.switch_off(RuntimeConfigHandle::heartbeat, 3 * self.election_timeout).await,
+            _ => self.fall_silent().await,
         }
     }
 
@@ -90,6 +90,15 @@ impl StrayCalls {
         if !(self.keeps_lone_leader && cures::skips_transfer(&self.raft)) {
             let _ = self.raft.trigger().transfer_leader(self.any_node()).await;
         }
+    }
+
+    /// Sends no heartbeats for a while. The silence ends with this leadership, because no fault excuses it in the next one.
+    async fn fall_silent(&self) {
+        let vote = self.raft.server_metrics().borrow_watched().vote;
+        self.raft.runtime_config().heartbeat(false);
+        let wait = self.raft.wait(Some(up_to(3 * self.election_timeout)));
+        let _ = wait.metrics(|metrics| metrics.vote != vote, "another leader").await;
+        self.raft.runtime_config().heartbeat(true);
     }
 
     async fn switch_off<'a>(&'a self, switch: fn(&RuntimeConfigHandle<'a, Types>, bool), longest: Duration) {
