@@ -1,4 +1,4 @@
-//! What the judge knows about the delays of a process with another core, for the rules about the steps that are due.
+//! The known delays of a process with another core, for the rules about the steps that are due.
 //!
 //! Such a rule needs two facts that only the simulator has. A step is late only in [running time](crate::check::core_step), so no
 //! pause, stall or sync counts against a core. And a core whose calls time out may drop a message that has reached it. So it owes

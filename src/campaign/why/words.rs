@@ -68,7 +68,7 @@ fn narrowest_rise(findings: &Findings) -> Option<[(usize, Tally); 2]> {
     pairs.filter(|[first, end]| first.1.rises_to(end.1)).min_by_key(|[first, end]| end.0 - first.0)
 }
 
-/// What the numbers of an event have decided, without repetitions.
+/// The decisions that the numbers of an event have made, without repetitions.
 pub(crate) fn drawn(event: &DrawingEvent) -> Vec<String> {
     if event.event == 0 {
         return vec!["the first timers and faults of the run".to_owned()];

@@ -21,10 +21,9 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, End, Evidence, ExercisedBy, Interests, Ledger, Subject, Violation};
 use crate::history::engine::Budget;
-use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
+use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide};
 use crate::history::engine::precedence::Precedence;
-use crate::history::explain::explanation::explain;
-use crate::history::explain::words;
+use crate::history::explain::{accusation, explanation, words};
 use crate::history::format::intervals::{Interval, place};
 use crate::history::key::{Held, KeyOperation};
 use crate::history::model::Model;
@@ -233,11 +232,11 @@ impl KvLinearizable {
                 self.violated_in_the_end(end, None, kind)
             }
             (Verdict::NotLinearizable(refutation), _) => {
-                let (first, refutation) = earliest(history, parts, (index, &refutation), &BUDGET);
-                let core = decide::conflict_of(history, &refutation, &BUDGET);
-                let explanation = explain(history, &parts[first].entries, &core);
+                let accused = accusation::first(history, parts, (index, &refutation), &BUDGET);
+                let first = accused.part;
+                let explanation = explanation::of_reason(history, &parts[first].entries, &accused.reason);
                 let contradiction = Contradiction {
-                    kind: core.kind(),
+                    kind: accused.conflict.kind(),
                     key: Some(key(&parts[first])),
                     operations: self.places(&explanation.operations),
                     sentence: explanation.sentence,

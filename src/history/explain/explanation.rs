@@ -36,10 +36,14 @@ pub(super) struct Case<'c> {
 
 /// Why the conflict cannot be explained, with the operations that show it. `all` are those of the object, whenever they happened.
 pub fn explain(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> Explanation {
-    let reason = reason(history, all, conflict);
+    of_reason(history, all, &reason(history, all, conflict))
+}
+
+/// The same for a reason that is known.
+pub(crate) fn of_reason(history: &ObjectHistory, all: &[Entry], reason: &Reason) -> Explanation {
     let entry = |evidence| if let Evidence::Entry(entry) = evidence { Some(entry) } else { None };
     let operations = reason.evidence(history).into_iter().filter_map(entry).collect();
-    Explanation { sentence: message(history, all, &reason), operations, elements: reason.elements() }
+    Explanation { sentence: message(history, all, reason), operations, elements: reason.elements() }
 }
 
 /// The sentence of `explain` alone.

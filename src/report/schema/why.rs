@@ -48,7 +48,7 @@ pub(crate) struct DecisiveEvent {
     pub after: Chance,
     /// The branches that draw them anew.
     pub before: Chance,
-    /// What the numbers have decided, in words, such as `the delay or loss of a message`.
+    /// The decision that the numbers have made, in words, such as `the delay or loss of a message`.
     pub drawn: Vec<String>,
     /// The nearest branch that passes; null if none was found.
     pub passing: Option<PassingBranch>,
