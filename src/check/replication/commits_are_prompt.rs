@@ -156,7 +156,12 @@ impl Leadership {
     /// Judges the steps of another core up to this one.
     fn on_core_step(&mut self, seen: &Seen<'_>) -> Option<Kind> {
         let core = seen.core_node()?;
-        self.keep(|peer| core.relies_on(peer));
+        // The fetches of a voter that has lost its disk count for nothing.
+        let has_other_disk = |peer: usize| {
+            let own_key = seen.ledger.node(peer).and_then(|mirror| mirror.key);
+            core.mirror.voters().keys().any(|key| node_of(key) == peer && own_key.is_some_and(|own| !key.admits(own)))
+        };
+        self.keep(|peer| core.relies_on(peer) && !has_other_disk(peer));
         let Some((end, kind)) = self.missed_commit(core.mirror, &core.state) else {
             self.owed = None;
             return None;

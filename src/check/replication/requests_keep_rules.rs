@@ -124,7 +124,8 @@ fn fault_of_core(seen: &Seen<'_>, message: &RaftMessage) -> Option<duties::Kind>
     let core = seen.core_node()?;
     let epoch = message.epoch.filter(|&epoch| epoch == core.state.epoch)?;
     match (core.state.role, message.kind) {
-        (RoleKind::Candidate, MessageKind::VoteRequest) => {
+        // Kafka sends to an address, which may lead to another node than the voter.
+        (RoleKind::Candidate, MessageKind::VoteRequest) if seen.allows(Allowance::PaperMessages) => {
             let is_voter = core.mirror.voters().find(ReplicaId(message.peer as u32)).is_some();
             (!is_voter && !core.has_waiting_change())
                 .then_some(duties::Kind::NonvoterAsked { epoch, asked_node: message.peer })

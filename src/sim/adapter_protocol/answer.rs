@@ -28,6 +28,9 @@ pub(crate) struct Answer {
     /// When the node wants a tick.
     #[serde(default)]
     pub next: Option<u64>,
+    /// Whether the adapter stalls a thread of the node. The time until the next step is then no running time.
+    #[serde(default)]
+    pub stalled: bool,
     #[serde(default, deserialize_with = "outputs")]
     pub outputs: Vec<Output>,
     /// A run is the same with and without these.

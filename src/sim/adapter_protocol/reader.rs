@@ -60,6 +60,7 @@ impl<'l> Text<'l> {
         self.object(|text, name| {
             match name {
                 b"next" => answer.next = Some(text.number()?),
+                b"stalled" => answer.stalled = text.truth()?,
                 b"outputs" => answer.outputs = text.list(Text::output)?,
                 _ => return None,
             }

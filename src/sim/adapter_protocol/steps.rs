@@ -14,6 +14,8 @@ pub(crate) struct Steps {
     running: Duration,
     /// When its last step ended, by its own clock; `None` during a step, and while one of its tasks may be held up.
     pub idle_since: Option<Instant>,
+    /// Whether its last answer has said that a thread stalls.
+    pub is_stalled: bool,
     /// When its last step began, in true time.
     pub began_at: Instant,
     /// Its unanswered operations, by `msg_id`.

@@ -28,6 +28,8 @@ pub(super) struct Campaigns {
     restart: Option<(Epoch, Instant, &'static str)>,
     /// The latest epoch in which it has not answered a leader, and when it handled the oldest such message.
     leader_heard_at: Option<(Epoch, Instant)>,
+    /// The receiver and the offset of its last Fetch.
+    last_fetch: Option<(usize, Option<Offset>)>,
     /// When it handled the oldest vote request that it has not answered.
     candidate_heard_at: Option<Instant>,
     /// The last epoch in which it has granted a vote. A repeated grant restarts no timer.
@@ -109,8 +111,14 @@ impl Campaigns {
     fn on_sent(&mut self, seen: &Seen<'_>, core: &CoreNode<'_>, message: &RaftMessage) {
         self.active_at = core.step.running;
         let is_to_leader = core.state.leader.is_some_and(|leader| leader.0 as usize == message.peer);
+        // A Fetch may have waited for its connection. Only a higher offset proves that the node has handled a response.
+        let is_answer = message.kind != MessageKind::Fetch
+            || self
+                .last_fetch
+                .replace((message.peer, message.end))
+                .is_some_and(|(peer, end)| peer == message.peer && end < message.end);
         if message.follows(core.state.epoch) && is_to_leader && core.state.role == RoleKind::Follower {
-            let heard = self.leader_heard_at.take().filter(|(epoch, _)| *epoch == core.state.epoch);
+            let heard = self.leader_heard_at.take().filter(|(epoch, _)| is_answer && *epoch == core.state.epoch);
             self.restart = heard.map(|(epoch, at)| (epoch, at, "answered its leader")).max(self.restart);
         }
         if message.kind == MessageKind::VoteResponse {
@@ -201,6 +209,19 @@ mod tests {
     fn a_follower_waits_for_its_timer() {
         campaigns_at(&mut following(), 534).unwrap();
         assert!(campaigns_at(&mut following(), 533).unwrap_err().message.contains("33ms after it answered its leader"));
+    }
+
+    #[test]
+    fn only_a_fetch_of_a_higher_offset_shows_that_the_timer_has_restarted() {
+        let fetches_and_campaigns = |next_offset| {
+            let mut stage = library(TimersAreKept::default());
+            stage.sends(1, RaftMessage { kind: MessageKind::Fetch, ..accepts(0, 2) })?;
+            stage.gets(1, 500, RaftMessage { kind: MessageKind::FetchResponse, ..heartbeat(0) })?;
+            stage.sends(1, RaftMessage { kind: MessageKind::Fetch, ..accepts(0, next_offset) })?;
+            campaigns_at(&mut stage, 533)
+        };
+        fetches_and_campaigns(2).unwrap();
+        assert!(fetches_and_campaigns(3).unwrap_err().message.contains("33ms after it answered its leader"));
     }
 
     #[test]

@@ -282,6 +282,7 @@ impl Cluster<'_> {
         let earliest = now + u64::from(is_spinning);
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.is_asked = false;
+        node.steps.is_stalled = answer.stalled;
         node.next = answer.next.map(|next| pace.to_node(next.max(earliest)));
         self.execute_foreign(hooks, host, answer.outputs.into());
         self.drain_inbox(hooks, host);

@@ -105,7 +105,9 @@ impl Cluster<'_> {
     /// All outputs of the node's last answer are carried out.
     pub(super) fn end_core_step(&mut self, host: HostId) {
         let idle_since = (!self.has_waiting_tasks(host)).then(|| self.hosts[host].clock.read(self.now).monotonic);
-        self.hosts[host].foreign_mut().into_iter().for_each(|node| node.steps.idle_since = idle_since);
+        if let Some(node) = self.hosts[host].foreign_mut() {
+            node.steps.idle_since = idle_since.filter(|_| !node.steps.is_stalled);
+        }
     }
 
     /// The core answers the operation of this number.

@@ -134,6 +134,10 @@ final class Incoming {
         return random.nextInt(4) > 0 && stall.tryBegin();
     }
 
+    boolean isStalled() {
+        return stall.isOn();
+    }
+
     /** Whether the network thread stalls, and no response waits for it yet. */
     boolean isStalledIdle() {
         return stall.isOn() && stalled.isEmpty();

@@ -109,7 +109,7 @@ public final class Main {
             outputs.setView(Outputs.NO_VIEW);
             outputs.tell("crashed", "text", crash);
         }
-        outputs.endStep(next, Misfit.take());
+        outputs.endStep(next, crash == null && nodes.get(id).isStalled(), Misfit.take());
         LogLines.enter(outputs, LogLines.OFF);
     }
 

@@ -81,6 +81,7 @@ final class Node {
     private long delayedUntil;
     /** An observer whose thread stalls beyond its fetch timeout must find its leader again (KAFKA-19354). */
     private final Stall observerStall;
+    private final Stall machineStall;
     private final boolean hasObservers;
     /** The epoch whose resignation waits until the network thread holds a response with records, or -1. */
     private int resignsIn = -1;
@@ -108,7 +109,7 @@ final class Node {
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures, uses, situations.split());
-        Stall machineStall = new Stall("state machine", 8, start, clock, situations.split());
+        machineStall = new Stall("state machine", 8, start, clock, situations.split());
         boolean isVoter = start.voters.contains(id);
         pollDelayMs = (int) start.number("observer_poll_delay_ms", 0);
         hasObservers = !start.observers.isEmpty();
@@ -161,6 +162,11 @@ final class Node {
         view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
         network = () -> outgoing.run(channel);
         start.logDrawn(outputs);
+    }
+
+    /** Whether a thread that peers or clients wait for has a stall. */
+    boolean isStalled() {
+        return incoming.isStalled() || machineStall.isOn() || observerStall.isOn();
     }
 
     /** Returns the time at which the node wants to be asked again. */

@@ -84,13 +84,15 @@ final class Outputs {
     }
 
     /** A misfit makes the answer an error, whatever the node has done before. */
-    void endStep(long next, Misfit misfit) throws IOException {
+    void endStep(long next, boolean isStalled, Misfit misfit) throws IOException {
         view.run();
         view = NO_VIEW;
         network = NO_NETWORK;
         json.writeEndArray();
         if (next != Node.NEVER)
             json.writeNumberField("next", next);
+        if (isStalled)
+            json.writeBooleanField("stalled", true);
         if (!cured.isEmpty()) {
             json.writeFieldName("cured");
             write(cured);
