@@ -14,6 +14,7 @@
 
 use std::time::Duration;
 
+use crate::check::allowances::Allowance;
 use crate::check::core_process::node_of;
 use crate::check::deliveries::Content;
 use crate::check::event::{ObservedEvent, Seen};
@@ -155,7 +156,7 @@ impl Leadership {
 
     /// Judges the steps of another core up to this one.
     fn on_core_step(&mut self, seen: &Seen<'_>) -> Option<Kind> {
-        let core = seen.core_node()?;
+        let core = seen.core_node().filter(|_| !seen.allows(Allowance::EndAfterDiskError))?;
         // The fetches of a voter that has lost its disk count for nothing.
         let has_other_disk = |peer: usize| {
             let own_key = seen.ledger.node(peer).and_then(|mirror| mirror.key);
@@ -203,7 +204,6 @@ const SLACK_DIVISOR: u32 = 20;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::allowances::Allowance;
     use crate::check::fixture::library::{accepts, appends, library};
     use crate::check::fixture::{Stage, fetch, mark};
 

@@ -6,7 +6,7 @@
 //! ```
 
 use crate::history::format::allowance::Allowance;
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::edn::{Cursor, Syntax, pass_colon};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::{Skipped, SkippedKind};
 
@@ -106,17 +106,6 @@ fn within(cursor: &mut Cursor<'_>, syntax: Syntax, passed: &mut Skipped) -> Resu
         others.into_iter().for_each(|at| passed.add(at, SkippedKind::Entry, b""));
     }
     Ok(found)
-}
-
-/// Passes what stands between a key and its value.
-pub fn pass_colon(cursor: &mut Cursor<'_>, syntax: Syntax) -> Result<(), Bad> {
-    if syntax == Syntax::Json {
-        if cursor.peek()? != Some(b':') {
-            return Err(cursor.wrong("`:` and a value"));
-        }
-        cursor.pass();
-    }
-    Ok(())
 }
 
 fn is_operation(cursor: &mut Cursor<'_>, syntax: Syntax) -> Result<bool, Bad> {

@@ -9,7 +9,6 @@
 use std::borrow::Cow;
 
 use crate::history::format::allowance::Allowance;
-use crate::history::format::body::pass_colon;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::spelled;
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_length};
@@ -375,6 +374,17 @@ impl<'b> Cursor<'b> {
     fn pass_line(&mut self) {
         self.at += line_length(&self.bytes[self.at..]);
     }
+}
+
+/// Passes what stands between a key and its value.
+pub fn pass_colon(cursor: &mut Cursor<'_>, syntax: Syntax) -> Result<(), Bad> {
+    if syntax == Syntax::Json {
+        if cursor.peek()? != Some(b':') {
+            return Err(cursor.wrong("`:` and a value"));
+        }
+        cursor.pass();
+    }
+    Ok(())
 }
 
 /// Bytes as text.

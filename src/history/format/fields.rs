@@ -1,7 +1,6 @@
 //! Walks through the maps and vectors of a file, without keeping them.
 
-use crate::history::format::body::pass_colon;
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::edn::{Cursor, Syntax, pass_colon};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 
 /// Reads each element of a vector, a list or a set; nil has none.

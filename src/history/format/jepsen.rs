@@ -7,8 +7,8 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::format::allowance::Allowance;
-use crate::history::format::body::{Body, pass_colon};
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::body::Body;
+use crate::history::format::edn::{Cursor, Syntax, pass_colon};
 use crate::history::format::event::{Asked, Event, LogEvent, UNTIMED};
 use crate::history::format::names::{Form, NOTHING};
 use crate::history::format::number::{integer, natural};

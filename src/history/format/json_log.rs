@@ -1,8 +1,7 @@
 //! A Jepsen log that was written with `--logging-json`: an object on each line, with the usual text in its `message`.
 
 use crate::history::format::allowance::Allowance;
-use crate::history::format::body::pass_colon;
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::edn::{Cursor, Syntax, pass_colon};
 use crate::history::format::parse_error::Bad;
 
 /// The same log as plain text, line for line; `None` if the first line is not of such a log.

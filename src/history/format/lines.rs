@@ -38,9 +38,9 @@
 use hashbrown::HashTable;
 
 use crate::history::format::allowance::Allowance;
-use crate::history::format::body::{Body, pass_colon};
+use crate::history::format::body::Body;
 use crate::history::format::clock::FileClock;
-use crate::history::format::edn::{Cursor, Syntax};
+use crate::history::format::edn::{Cursor, Syntax, pass_colon};
 use crate::history::format::intervals::{BYTES_PER_INTERVAL, Interval, place};
 use crate::history::format::line::{End, Line};
 use crate::history::format::logs::append;

@@ -59,6 +59,7 @@ pub(super) struct Tally {
 }
 
 impl Finding {
+    /// An anomaly that is no cycle.
     pub fn new(kind: &'static str, message: String, operations: Vec<usize>) -> Finding {
         Finding { kind, message, operations, cycle: Vec::new() }
     }
