@@ -322,7 +322,7 @@ fn precedence_around(history: &ObjectHistory, entries: &[Entry]) -> Precedence {
 /// The conflict of a lock or a set. A rule names the operations that conflict, so that no trials are needed.
 fn counted_conflict(history: &ObjectHistory, conflict: &[Entry], start: Start) -> Option<Conflict> {
     match history.model {
-        Model::Lock => locks::conflict(conflict, start),
+        Model::Lock => locks::conflict(conflict, start).or_else(|| locks::long_conflict(conflict, start)),
         Model::Set if !is_element(conflict) => match sets::decide(conflict, &history.lists)? {
             Sets::Conflict(found) => {
                 Some(Conflict { start, entries: conflict::beside(conflict, &found), is_minimal: true })
@@ -392,7 +392,10 @@ fn in_stages(
         Outcome::Searched(Found::Order(order)) => precedence.allows(order.iter().map(|&it| &entries[it as usize])),
         _ => true,
     };
-    let by_shortcut = || shortcut(history, entries, start, budget).filter(respects_ties);
+    let by_shortcut = || {
+        let untied = || by_untied(history, entries, start, precedence, budget).filter(respects_ties);
+        shortcut(history, entries, start, budget).filter(respects_ties).or_else(untied)
+    };
     let is_long = entries.len() > SHORT_ENTRIES_MAX;
     if is_long && let Some(decided) = by_shortcut() {
         return decided;
@@ -401,6 +404,27 @@ fn in_stages(
     let is_decided = || !is_long && decided.get_or_init(by_shortcut).is_some();
     let (found, effort) = SearchTask { history, entries, precedence, budget, is_decided: &is_decided }.search(start);
     decided.into_inner().flatten().unwrap_or((Outcome::Searched(found), effort))
+}
+
+/// Looks for an order under one guess at the order of equal times.
+fn by_untied(
+    history: &ObjectHistory,
+    entries: &[Entry],
+    start: Start,
+    precedence: &Precedence,
+    budget: &Budget<'_>,
+) -> Option<(Outcome, SearchCost)> {
+    let (untied, indexes) = precedence.has_ties().then(|| precedence.untied(entries))?;
+    let built = (start != Start::Unknown).then(|| order::built_indexes(history, &untied)).flatten();
+    let steps_max = budget.steps_max.min(entries.len() as u64 * UNTIED_STEPS_PER_ENTRY);
+    let (order, effort) = match built {
+        Some(order) => (order, SearchCost::default()),
+        None => match shortcut(history, &untied, start, &Budget { steps_max, ..*budget })? {
+            (Outcome::Searched(Found::Order(order)), effort) => (order, effort),
+            _ => return None,
+        },
+    };
+    Some((Outcome::Searched(Found::Order(order.iter().map(|&index| indexes[index as usize]).collect())), effort))
 }
 
 fn shortcut(
@@ -552,6 +576,9 @@ impl From<Refutation> for Verdict {
 
 /// Operations that the search may try to make sure of what a monitor found, however small the budget.
 const CONFLICT_STEPS_MAX: u64 = 1_000_000;
+
+/// The steps of a guess at the order of equal times, after which the search tries all their orders.
+const UNTIED_STEPS_PER_ENTRY: u64 = 100;
 
 /// A longer part goes to the shortcuts at once.
 const SHORT_ENTRIES_MAX: usize = 2_000;

@@ -71,3 +71,26 @@ pub fn conflict(entries: &[Entry], start: Start) -> Option<Conflict> {
     let entries = of_time.filter_map(|entry| if is_counted(entry) { Some(*entry) } else { entry.relaxed() });
     Some(Conflict { start, entries: entries.collect(), is_minimal: true })
 }
+
+/// An end of the history that has no order, if it is too long to shrink: each of its answers would need a trial.
+pub fn long_conflict(entries: &[Entry], start: Start) -> Option<Conflict> {
+    let mut kept = SHRUNK_MAX;
+    while kept < entries.len() {
+        let moment = entries[entries.len() - kept].call;
+        let unfinished = entries.iter().filter(|entry| entry.ret > moment);
+        let recent = unfinished.filter_map(|entry| if entry.call < moment { entry.relaxed() } else { Some(*entry) });
+        let recent = Vec::from_iter(recent);
+        if is_impossible(&recent, Start::Unknown) {
+            return (kept > SHRUNK_MAX).then_some(Conflict {
+                start: Start::Unknown,
+                entries: recent,
+                is_minimal: false,
+            });
+        }
+        kept *= 2;
+    }
+    (kept > SHRUNK_MAX).then(|| Conflict { start, entries: entries.to_vec(), is_minimal: false })
+}
+
+/// The most operations of a conflict that is shrunk by trials.
+const SHRUNK_MAX: usize = 512;

@@ -33,11 +33,15 @@ pub(crate) fn of_part(
 
 /// An order that needs no search. It may contradict ties.
 pub(super) fn built(history: &ObjectHistory, entries: &[Entry]) -> Option<Vec<Entry>> {
-    let listed = |order: Vec<u32>| Vec::from_iter(order.into_iter().map(|index| entries[index as usize]));
+    Some(built_indexes(history, entries)?.into_iter().map(|index| entries[index as usize]).collect())
+}
+
+/// The same with the indexes of the entries.
+pub(super) fn built_indexes(history: &ObjectHistory, entries: &[Entry]) -> Option<Vec<u32>> {
     let replayed = |order: Vec<u32>| {
-        let (order, mut state) = (listed(order), State::new(history));
-        let holds = order.iter().all(|entry| state.apply(history, entry));
-        (holds && follows_time(order.iter().map(|entry| (entry.call, entry.ret)))).then_some(order)
+        let (listed, mut state) = (|| order.iter().map(|&index| &entries[index as usize]), State::new(history));
+        let holds = listed().all(|entry| state.apply(history, entry));
+        (holds && follows_time(listed().map(|entry| (entry.call, entry.ret)))).then_some(order)
     };
     match history.model {
         Model::Queue if queue::decide(entries) == Some(Queues::Legal) => replayed(of_queue(entries)),
@@ -45,9 +49,9 @@ pub(super) fn built(history: &ObjectHistory, entries: &[Entry]) -> Option<Vec<En
             replayed(of_set(entries, &history.lists))
         }
         Model::Queue | Model::Set => None,
-        Model::Lock => locks::order(entries, false).ok().map(listed),
+        Model::Lock => locks::order(entries, false).ok(),
         _ => match zones::decide(entries, history.initial) {
-            Some(Zones::Order(order)) => Some(listed(order)),
+            Some(Zones::Order(order)) => Some(order),
             _ => None,
         },
     }

@@ -20,6 +20,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
+    /// The plan without ties.
     pub fn new(ops: &[Op]) -> Plan {
         let mut returns: Vec<(u32, u32)> =
             (0..).zip(ops).filter(|(_, op)| op.ret != OPEN).map(|(index, op)| (op.ret, index)).collect();

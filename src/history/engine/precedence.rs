@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::engine::search::Op;
 use crate::history::objects::{Entry, OPEN, ObjectHistory};
+use crate::sort::Sort;
 
 /// The order in real time of the operations of one part, and of any selection of them.
 #[derive(Clone, Debug, Default)]
@@ -84,6 +85,19 @@ impl Precedence {
             }
         }
         predecessors
+    }
+
+    /// The entries with new positions, at which each tied call follows the return of its predecessor, and the index of
+    /// each among the given ones. An order of them respects all ties, but they may have fewer orders.
+    pub fn untied(&self, entries: &[Entry]) -> (Vec<Entry>, Vec<u32>) {
+        let delayed = |(entry, predecessor): (&Entry, u32)| {
+            let earlier = entries.get(predecessor as usize).filter(|earlier| earlier.ret < entry.ret);
+            let call = earlier.map_or(2 * entry.call, |earlier| 2 * earlier.ret + 1);
+            Entry { call, ret: entry.ret.saturating_mul(2), ..*entry }
+        };
+        let mut untied = Vec::from_iter(entries.iter().zip(self.predecessors(entries)).map(delayed).zip(0u32..));
+        untied.sort_stable_by_key(|(entry, _)| entry.call);
+        untied.into_iter().unzip()
     }
 }
 

@@ -79,7 +79,7 @@ pub fn history(case: Case, seed: u64) -> ObjectHistory {
     while let Some(Reverse((effect, call, client))) = effects.pop().filter(|_| object.count < case.operations) {
         let ret = effect + 1 + prng.below(LATENCY_MAX);
         let (deed, is_answered) = object.next();
-        let entry = |(action, a, b)| Entry { action, a, b, key: NIL, process: timed.len() as u32, call: 0, ret: OPEN };
+        let entry = |(action, a, b)| Entry { action, a, b, key: NIL, process: client, call: 0, ret: OPEN };
         let entry = deed.map(entry).filter(|entry| is_answered || !entry.is_observation());
         timed.extend(entry.map(|entry| (call, is_answered.then_some(ret), entry)));
         let next_call = ret + 1 + prng.below(LATENCY_MAX / 5);

@@ -3,6 +3,8 @@
 #[path = "../../bench/histories/timeouts.rs"]
 mod timeouts;
 
+use std::sync::atomic::{AtomicU32, Ordering};
+
 use kraftbed::internal::history::{
     Action, Budget, Entry, Model, OPEN, ObjectHistory, Start, Verdict, by_search, by_shortcuts, conflict_of, decide,
     parts,
@@ -11,7 +13,7 @@ use kraftbed::prng::Prng;
 
 use super::random::{self, Shape};
 use super::{breadth, brute};
-use timeouts::{Case, WORKLOADS, Workload};
+use timeouts::{Anomaly, Case, WORKLOADS, Workload};
 
 #[test]
 fn shortcuts_agree_with_all_orders() {
@@ -107,6 +109,45 @@ fn timeouts_cost_steps_and_memory_in_proportion_to_the_operations() {
             }
         }
     }
+}
+
+/// With a clock in milliseconds, many clients return and call again at one instant.
+#[test]
+fn a_coarse_clock_does_not_make_the_search_explode() {
+    let budget = Budget { steps_max: 2_000_000, ..Budget::BOUNDLESS };
+    for workload in [Workload::Register(5), Workload::Cas(5), Workload::Text, Workload::Lock] {
+        let case = Case { workload, anomaly: None, operations: 5_000, clients: 50, open_percent: 5 };
+        let history = in_milliseconds(timeouts::history(case, 1));
+        assert_eq!(decide(&history, &parts(&history)[0], &budget).verdict, Verdict::Linearizable, "{case:?}");
+    }
+}
+
+#[test]
+fn a_conflict_of_a_lock_needs_no_trial_for_each_of_thousands_of_answers() {
+    let anomaly = Some(Anomaly::TwoHolders);
+    let case = Case { workload: Workload::Lock, anomaly, operations: 20_000, clients: 5, open_percent: 5 };
+    let history = timeouts::history(case, 1);
+    let verdict = decide(&history, &parts(&history)[0], &Budget::BOUNDLESS).verdict;
+    let Verdict::NotLinearizable(refutation) = verdict else { panic!("{verdict:?}") };
+    let trials = AtomicU32::new(0);
+    let is_over = || trials.fetch_add(1, Ordering::Relaxed) > 100;
+    let conflict = conflict_of(&history, &refutation, &Budget { is_over: &is_over, ..Budget::BOUNDLESS });
+    assert!(conflict.required().count() > 1 && trials.into_inner() < 100);
+}
+
+fn in_milliseconds(mut history: ObjectHistory) -> ObjectHistory {
+    let mut events = Vec::new();
+    for (index, entry) in history.entries.iter().enumerate() {
+        let positions = [(false, entry.call), (true, entry.ret)].into_iter().filter(|&(_, position)| position != OPEN);
+        events.extend(positions.map(|(is_return, at)| (history.stamps[at as usize] / 1_000_000, is_return, at, index)));
+    }
+    events.sort();
+    for (position, (time, is_return, _, index)) in (0u32..).zip(events) {
+        let entry = &mut history.entries[index];
+        *(if is_return { &mut entry.ret } else { &mut entry.call }) = position;
+        history.stamps[position as usize] = time * 1_000_000;
+    }
+    history
 }
 
 fn shapes(operations: u64, processes: u32, open_percents: &[u64]) -> Vec<Shape> {
