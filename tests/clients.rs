@@ -23,6 +23,7 @@
 //! | `mixed.rs` | one quorum of our nodes and Kafka's Raft test servers |
 //! | `namespaces.rs` | a network of packets, which are lost; the guide for three machines |
 //! | `alerts.rs` | the shipped Prometheus rules, on the metrics of real nodes |
+//! | `postgres.rs` | `check` on the transactions of a real PostgreSQL |
 //! | `browser.rs`, `navigation.rs` | the pages of runs, histories and sweeps, in a browser |
 //!
 //! The tests download pinned versions of the clients once, to `target/clients`. Those with lost packets need root, `ip`
@@ -55,6 +56,8 @@ mod mixed;
 mod namespaces;
 #[path = "clients/navigation.rs"]
 mod navigation;
+#[path = "clients/postgres.rs"]
+mod postgres;
 #[path = "clients/programs.rs"]
 mod programs;
 #[path = "support/quorum.rs"]
@@ -169,6 +172,9 @@ fn cases() -> Vec<Case> {
     let test = Box::new(namespaces::bench_measures_three_machines_as_the_guide_shows);
     let apart = case("bench_measures_three_machines_as_the_guide_shows".into(), None, true, test);
     cases.push(Case { refusal: namespaces::refusal, ..apart });
+    let test = Box::new(postgres::keeps_each_level_and_no_stronger_one);
+    let apart = case("postgres_keeps_each_level_and_no_stronger_one".into(), None, true, test);
+    cases.push(Case { refusal: postgres::refusal, ..apart });
     cases
 }
 

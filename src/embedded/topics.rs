@@ -24,6 +24,7 @@ pub const TOPICS: &[(&str, &str)] = &[
     ("histories", "tests/histories/README.md"),
     ("history-formats", "tests/histories/FORMATS.md"),
     ("history-models", "tests/histories/MODELS.md"),
+    ("transactions", "tests/histories/TRANSACTIONS.md"),
     ("kafka-server", "src/cores/kafka-server/README.md"),
     ("kafka-server-reference", "src/cores/kafka-server/REFERENCE.md"),
     ("kafka-raft", "src/cores/kafka/README.md"),

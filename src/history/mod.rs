@@ -24,6 +24,7 @@ pub(crate) mod operation;
 pub(crate) mod own_model;
 pub(crate) mod recorder;
 pub(crate) mod topics;
+pub(crate) mod transactions;
 pub(crate) mod value;
 pub(crate) mod workload;
 

@@ -14,6 +14,7 @@ use crate::history::format::nemesis::Fault;
 use crate::history::format::origins::FileLines;
 use crate::history::objects::Failed;
 use crate::history::topics::recorded::Moment;
+use crate::history::workload::judgement::Edge;
 use crate::history_files::availability::Timed;
 use crate::history_files::check::{Options, Verdict};
 use crate::history_files::conflict::CoreOperation;
@@ -21,7 +22,7 @@ use crate::history_files::files::CheckedFile;
 use crate::history_files::keys::KeyConflict;
 use crate::history_files::left_out::ShownLeftOut;
 use crate::history_files::order;
-use crate::report::content::{KeyMarks, Report};
+use crate::report::content::{CycleLink, KeyMarks, Report};
 use crate::report::history_page::{self, Judged, Listed};
 use crate::report::listing::{self, Listing};
 use crate::text::plain::counted;
@@ -85,6 +86,7 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
         leads: file.remarks().iter().map(|sentence| (capitalized(sentence), None)).collect(),
         keys: excerpt.marks(&listing),
         lines: excerpt.lines(),
+        cycles: excerpt.cycles(),
         answers: excerpt.indexes.iter().enumerate().filter_map(long_answer).collect(),
         ..Report::default()
     };
@@ -207,6 +209,15 @@ impl<'f> Excerpt<'f> {
             listing::join_key(&mut marks.all, &further(conflict).1);
         }
         marks
+    }
+
+    fn cycles(&self) -> Vec<Vec<CycleLink>> {
+        let link = |edge: &Edge| {
+            let (name, sentence) = (edge.name.clone(), edge.sentence.clone());
+            Some(CycleLink { operation: self.number(edge.from)?, name, label: edge.label, sentence })
+        };
+        let findings = self.file.workload.iter().flat_map(|workload| &workload.judgement.findings);
+        findings.map(|finding| finding.cycle.iter().filter_map(link).collect()).collect()
     }
 
     /// The faults until the end of the excerpt.

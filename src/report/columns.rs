@@ -23,7 +23,7 @@ use crate::report::appearance::{self, Subkind};
 use crate::report::availability::measured::Measured;
 use crate::report::chances::Chances;
 use crate::report::changes::Changes;
-use crate::report::content::KeyMarks;
+use crate::report::content::{CycleLink, KeyMarks};
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
 use crate::report::story::mentions::Mentions;
@@ -105,6 +105,7 @@ struct PageData<'a> {
     logged: &'a [(usize, String)],
     subjects: &'a [(&'static str, Mentions, String)],
     keys: &'a KeyMarks,
+    cycles: &'a [Vec<CycleLink>],
     order: &'a [(usize, String)],
     stops: &'a [(usize, String, String)],
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -409,6 +410,7 @@ impl Table {
             logged: &report.logged,
             subjects: &report.subjects,
             keys: &report.keys,
+            cycles: &report.cycles,
             order: &report.order,
             stops: &report.stops,
             changes: report.changes.as_ref(),

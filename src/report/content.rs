@@ -55,6 +55,8 @@ pub struct Report<'a> {
     /// The kind, the events and log lines, and the name of each subject of the violation.
     pub(crate) subjects: Vec<(&'static str, Mentions, String)>,
     pub(crate) keys: KeyMarks,
+    /// The cycle of the finding, and of each further conflict. A conflict of another kind has an empty one.
+    pub(crate) cycles: Vec<Vec<CycleLink>>,
     /// The operations in the longest valid order, each with the state after it.
     pub(crate) order: Vec<(usize, String)>,
     /// The wrong answers at which the orders of keys end: the operation, the state before it, and a sentence.
@@ -82,6 +84,17 @@ pub(crate) struct KeyMarks {
     pub all: Keys,
 }
 
+/// A transaction in a cycle, and the reason why it precedes the next.
+#[derive(Serialize)]
+pub(crate) struct CycleLink {
+    /// Its number among the page's operations.
+    pub operation: usize,
+    pub name: String,
+    /// The kind of dependency, such as `wr`.
+    pub label: &'static str,
+    pub sentence: String,
+}
+
 impl Default for Report<'_> {
     /// An empty page, whose times are nanoseconds.
     fn default() -> Self {
@@ -105,6 +118,7 @@ impl Default for Report<'_> {
             logged: Vec::new(),
             subjects: Vec::new(),
             keys: KeyMarks::default(),
+            cycles: Vec::new(),
             order: Vec::new(),
             stops: Vec::new(),
             changes: None,

@@ -90,7 +90,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 29] = [
+const SCRIPTS: [&str; 30] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/stretch.js"),
@@ -107,6 +107,7 @@ const SCRIPTS: [&str; 29] = [
     include_str!("page/draw.js"),
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),
+    include_str!("page/cycle.js"),
     include_str!("page/keys.js"),
     include_str!("page/choice.js"),
     include_str!("page/states.js"),

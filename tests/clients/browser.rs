@@ -22,6 +22,7 @@ pub fn tests() -> Vec<Test> {
         ("page_of_a_history_shows_what_conflicts", shows_a_conflict),
         ("page_of_a_history_shows_faults_and_active_clients", shows_faults),
         ("page_of_a_history_shows_every_violated_key", shows_keys),
+        ("page_of_transactions_draws_their_cycles", draws_cycles),
         ("page_of_a_linearizable_history_draws_an_order", shows_an_order),
         ("timeline_of_a_history_leads_to_the_wrong_answer", timeline_of_history),
         ("timeline_of_a_set_shows_what_was_read", timeline_of_set),
@@ -112,6 +113,19 @@ fn shows_keys() -> Result<(), Failed> {
         {"client":3,"invoked":7000000,"returned":8000000,"f":"put","key":"pear","value":1,"outcome":"ok"}
         {"client":3,"invoked":9000000,"returned":10000000,"f":"get","key":"pear","value":null,"outcome":"ok"}"#;
     drive_history("keys", history)
+}
+
+/// A write skew, and then a stale read.
+fn draws_cycles() -> Result<(), Failed> {
+    let history = r#"{:process 0, :type :invoke, :f :txn, :value [[:r "<b>" nil] [:append 2 7]]}
+        {:process 1, :type :invoke, :f :txn, :value [[:r 2 nil] [:append "<b>" 8]]}
+        {:process 0, :type :ok, :f :txn, :value [[:r "<b>" []] [:append 2 7]]}
+        {:process 1, :type :ok, :f :txn, :value [[:r 2 []] [:append "<b>" 8]]}
+        {:process 2, :type :invoke, :f :txn, :value [[:append 3 9]]}
+        {:process 2, :type :ok, :f :txn, :value [[:append 3 9]]}
+        {:process 3, :type :invoke, :f :txn, :value [[:r 3 nil]]}
+        {:process 3, :type :ok, :f :txn, :value [[:r 3 []]]}"#;
+    open_history("cycle.js", "cycle", history)
 }
 
 /// The write of 2 is called first, but takes effect after the write of 1 and its read. Many further writes follow.

@@ -26,6 +26,8 @@ fn fixtures() -> Vec<PathBuf> {
     files.retain(|path| !path.ends_with(VERDICTS) && path.extension().is_none_or(|extension| extension != "md"));
     // Only the command takes these, and `tests/world/kafka_histories.rs` tries them.
     files.retain(|path| !path.starts_with(folder().join("kafka")));
+    // The same holds for these, and `tests/world/transaction_histories.rs`.
+    files.retain(|path| !path.starts_with(folder().join("transactions")) && !path.ends_with("TRANSACTIONS.md"));
     files
 }
 

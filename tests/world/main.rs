@@ -96,6 +96,7 @@ mod tested;
 mod texts;
 mod timeline;
 mod topics;
+mod transaction_histories;
 mod upgrades;
 mod voter_scenarios;
 mod waiting;

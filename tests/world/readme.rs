@@ -285,6 +285,7 @@ fn readme_of_the_cores_shows_what_its_commands_print() {
 fn readme_of_the_histories_shows_what_its_commands_print() {
     holds("tests/histories/README.md");
     holds("tests/histories/MODELS.md");
+    holds("tests/histories/TRANSACTIONS.md");
 }
 
 #[test]

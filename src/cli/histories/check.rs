@@ -219,9 +219,13 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     let first_finding = file.workload.iter().flat_map(|workload| workload.judgement.findings.first());
     let edges = first_finding.flat_map(|finding| &finding.cycle).map(|edge| edge.sentence.clone());
     let of_keys = file.keys.further().take(FURTHER_MAX).map(|conflict| &conflict.message);
-    let further = of_keys.chain(file.further_findings().iter().map(|finding| &finding.message));
-    let lines = edges.chain(further.map(|message| format!("also {message}"))).chain(file.remarks());
+    let lines = edges.chain(of_keys.map(|message| format!("also {message}")));
     text.extend(lines.map(|line| format!("\n  {}", plain::line(line))));
+    for finding in file.further_findings() {
+        text += &format!("\n  also {}", plain::line(&finding.message));
+        text.extend(finding.cycle.iter().map(|edge| format!("\n    {}", plain::line(&edge.sentence))));
+    }
+    text.extend(file.remarks().iter().map(|remark| format!("\n  {}", plain::line(remark))));
     text.extend(Timed::of(file).iter().flat_map(|timed| timed.measure().lines()).map(|line| format!("\n  {line}")));
     text.extend(notes);
     text

@@ -45,6 +45,8 @@ pub(crate) struct Finding {
 #[derive(Clone, Debug)]
 pub(crate) struct Edge {
     pub from: usize,
+    /// The name that the sentences have for `from`.
+    pub name: String,
     pub to: usize,
     /// The kind of dependency, such as `wr`.
     pub label: &'static str,

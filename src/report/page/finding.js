@@ -278,6 +278,7 @@ const Finding = (() => {
     head()
     Sweep.build()
     core()
+    Cycle.build()
     Keys.build()
     waits()
     chain()

@@ -11,7 +11,7 @@ const Keys = (() => {
     const [made, list] = [element('details'), element('ol', 'conflict')]
     made.open = index < OPEN_MAX
     list.append(...operations.slice(-OPERATIONS_MAX).map(operation => Finding.operationStep([operation, ''])))
-    made.append(element('summary', '', `${sentence}.`), list)
+    made.append(element('summary', '', `${sentence}.`), ...Cycle.of(index + 1), list)
     return made
   }
 

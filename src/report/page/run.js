@@ -138,7 +138,7 @@ const Run = (() => {
   for (const [index, answer] of data.answers) operations[index].answer = answer
   for (const verdict of ['undecided', 'violated']) for (const index of data.keys[verdict]) operations[index].keyVerdict = verdict
   return {
-    conflicts, wrongRows, stops, unit, violationRows, keys: data.keys, order: data.order, leads: data.leads, names: data.names,
+    conflicts, wrongRows, stops, unit, violationRows, keys: data.keys, cycles: data.cycles, order: data.order, leads: data.leads, names: data.names,
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,

@@ -9,9 +9,9 @@ pub fn samples() -> Vec<Vec<u8>> {
     let files = super::files(&["tests/histories"]).into_iter();
     let is_history = |path: &std::path::Path| {
         let name = path.file_name().expect("a name").to_string_lossy();
-        !["README.md", "FORMATS.md", "MODELS.md", "verdicts.txt"].contains(&&*name)
+        !["README.md", "FORMATS.md", "MODELS.md", "TRANSACTIONS.md", "verdicts.txt"].contains(&&*name)
             && !name.ends_with(".gz")
-            && !path.parent().is_some_and(|folder| folder.ends_with("kafka"))
+            && !path.parent().is_some_and(|folder| folder.ends_with("kafka") || folder.ends_with("transactions"))
     };
     files.filter(|(path, _)| is_history(path)).map(|(_, text)| text).collect()
 }
