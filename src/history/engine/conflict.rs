@@ -54,8 +54,11 @@ pub fn shrink(
     mut is_impossible: impl FnMut(&[Entry], Start) -> Option<bool>,
 ) -> Conflict {
     let all = if can_forget { entries.clone() } else { Vec::new() };
-    let mut shrinking =
-        Shrinking { conflict: Conflict { start, entries, is_minimal: true }, is_impossible: &mut is_impossible };
+    let mut shrinking = Shrinking {
+        conflict: Conflict { start, entries, is_minimal: true },
+        is_impossible: &mut is_impossible,
+        undecided: 0,
+    };
     if can_forget {
         shrinking.forget();
     }
@@ -137,11 +140,15 @@ pub(crate) fn recorded(all: &[Entry], entry: &Entry) -> Entry {
 struct Shrinking<'s> {
     conflict: Conflict,
     is_impossible: &'s mut dyn FnMut(&[Entry], Start) -> Option<bool>,
+    /// The number of trials without a result since the last one that had one.
+    undecided: usize,
 }
 
 impl Shrinking<'_> {
     fn try_this(&mut self, entries: Vec<Entry>, start: Start) -> bool {
-        match (self.is_impossible)(&entries, start) {
+        let is_impossible = (self.is_impossible)(&entries, start);
+        self.undecided = if is_impossible.is_none() { self.undecided + 1 } else { 0 };
+        match is_impossible {
             Some(true) => {
                 (self.conflict.entries, self.conflict.start) = (entries, start);
                 true
@@ -229,7 +236,7 @@ impl Shrinking<'_> {
 
     /// Relaxes these operations (by their calls), or as many of them as can be.
     fn relax(&mut self, calls: &[u32]) {
-        if calls.is_empty() {
+        if calls.is_empty() || self.undecided >= UNDECIDED_TRIALS_MAX {
             return;
         }
         let relaxed = |entry: &Entry| match calls.binary_search(&entry.call) {
@@ -252,6 +259,9 @@ pub(crate) const TRIAL_STEPS_MAX: u64 = 1_000_000;
 
 /// With more changes in doubt, a search is slow, and the object can have held nearly any value.
 const DOUBTED_MAX: usize = 16;
+
+/// Shrinking ends after so many trials in a row without a result. When the time is up, no trial has one.
+const UNDECIDED_TRIALS_MAX: usize = 64;
 
 /// So many moments of a conflict are tried for a smaller one.
 const MOMENTS_MAX: usize = 8;
