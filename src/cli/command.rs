@@ -95,7 +95,7 @@ enum Command {
     /// Makes an HTML page of a run, a benchmark or a recorded history.
     #[command(after_help = examples::REPORT)]
     Report(report::Arguments),
-    /// Checks whether recorded histories are linearizable.
+    /// Checks whether recorded histories are linearizable, or keep another promise.
     Check(check::Arguments),
     /// Lists scenarios, faults, properties, injected bugs, cores or known findings.
     #[command(after_help = examples::LIST)]

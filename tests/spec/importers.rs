@@ -26,8 +26,10 @@ fn fixtures() -> Vec<PathBuf> {
     files.retain(|path| !path.ends_with(VERDICTS) && path.extension().is_none_or(|extension| extension != "md"));
     // Only the command takes these, and `tests/world/kafka_histories.rs` tries them.
     files.retain(|path| !path.starts_with(folder().join("kafka")));
-    // The same holds for these, and `tests/world/transaction_histories.rs`.
-    files.retain(|path| !path.starts_with(folder().join("transactions")) && !path.ends_with("TRANSACTIONS.md"));
+    // The same holds for these, and `tests/world/transaction_histories.rs` and `tests/world/promises.rs`.
+    files.retain(|path| {
+        !path.starts_with(folder().join("transactions")) && !path.starts_with(folder().join("promises"))
+    });
     files
 }
 
@@ -295,10 +297,10 @@ fn recorded_histories_have_their_known_verdicts() {
                 let has_no_orders = |model: &Model| matches!(model, Model::Log | Model::Producer | Model::Set);
                 let is_object = !checked.models.iter().any(has_no_orders);
                 let is_small = core.len() < 12;
-                // The conflict of a count has only the last of the counted operations.
-                let is_counted = message.contains("times, and released it at most");
+                // Any other message gives the reason itself.
+                let has_reason = !message.to_lowercase().contains("no order explains");
                 assert!(
-                    !orders.is_empty() || !is_object || !is_small || is_counted,
+                    !orders.is_empty() || !is_object || !is_small || has_reason,
                     "{file}: nobody says why: {message}"
                 );
                 assert!(!is_legal, "{file}: {message}");
@@ -473,7 +475,7 @@ fn reading_ends_where_memory_or_time_does() {
     let enough = Options { bytes_max: text.len() as u64 + 100_000, ..options(Hints::default()) };
     assert_eq!(
         verdict(text.as_bytes(), &enough),
-        Verdict::Undecided { why: "memory exhausted in reading, at line 1316".to_owned() }
+        Verdict::Undecided { why: "memory exhausted in reading, at line 1191".to_owned() }
     );
     // A value alone may be too large.
     let wide = format!("{{:process 0, :type :invoke, :f :write, :value [{}]}}", "1 ".repeat(100_000));

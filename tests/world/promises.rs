@@ -83,6 +83,8 @@ fn public_histories_have_their_known_verdicts() {
             "broadcast-valid-4" => (&[], 1),
             // It has no read.
             "counter-valid-1" => (&["--promise", "counter"], 4),
+            // Line 4 reads 3, and the only write is that of 2.
+            "rw-register-valid-1" => (&[], 1),
             stem if stem.starts_with("txn-rw-register") => (&["--promise", "read-uncommitted"], 0),
             stem => (&[], i32::from(stem.contains("invalid"))),
         };

@@ -1,7 +1,6 @@
 //! Divides a history into parts, and gives each part to the cheapest decider that is exact for it. A decider returns
 //! `None` if its conditions do not hold, and then the search decides.
 
-use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::history::engine::conflict::{self, Conflict};
@@ -400,10 +399,11 @@ fn in_stages(
     if is_long && let Some(decided) = by_shortcut() {
         return decided;
     }
-    let decided = OnceCell::new();
-    let is_decided = || !is_long && decided.get_or_init(by_shortcut).is_some();
+    let is_decided = || !is_long && by_shortcut().is_some();
     let (found, effort) = SearchTask { history, entries, precedence, budget, is_decided: &is_decided }.search(start);
-    decided.into_inner().flatten().unwrap_or((Outcome::Searched(found), effort))
+    // The shortcut of a short history costs little, so it is taken again for its result.
+    let has_given_up = !is_long && matches!(found, Found::Undecided(_));
+    has_given_up.then(by_shortcut).flatten().unwrap_or((Outcome::Searched(found), effort))
 }
 
 /// Looks for an order under one guess at the order of equal times.

@@ -1,9 +1,6 @@
 //! A bank: transfers move money between accounts, so every read of all accounts has the same total.
 //!
-//! The total is the one that the user gives, or else the one that most reads have.
-
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
+//! The total is the one that the user gives, or else that of the first read.
 
 use crate::history::format::ParseError;
 use crate::history::format::names::{Form, NOTHING};
@@ -18,18 +15,18 @@ pub(super) fn judge(history: &Recorded, terms: &Terms<'_>) -> Result<Judgement, 
         totals.push((index, total(history, read)?));
     }
     let given = terms.initial_number()?.map(i128::from);
-    let usual = most_frequent(&totals).filter(|_| given.is_none());
-    let Some(right) = given.or(usual.map(|(_, total)| total)) else { return Ok(Judgement::default()) };
+    let first = totals.first().copied().filter(|_| given.is_none());
+    let Some(right) = given.or(first.map(|(_, total)| total)) else { return Ok(Judgement::default()) };
     let (mut lost, mut invented) = <(Tally, Tally)>::default();
     for &(index, total) in totals.iter().filter(|(_, total)| *total != right) {
         let finding = |kind, name: &str| {
             let seen = |read: &RecordedOperation| format!("{}, client {} read", history.when(read), read.process);
-            let reason = match usual {
+            let reason = match first {
                 Some((other, _)) => format!("But {} a total of {right}", seen(&history.operations[other])),
                 None => format!("The bank has {right}"),
             };
             let message = format!("{name}: {} a total of {total}. {reason}", seen(&history.operations[index]));
-            Finding::new(kind, message, usual.map(|(other, _)| other).into_iter().chain([index]).collect())
+            Finding::new(kind, message, first.map(|(other, _)| other).into_iter().chain([index]).collect())
         };
         match total < right {
             true => lost.add(|| finding("lost_money", "lost money")),
@@ -37,10 +34,11 @@ pub(super) fn judge(history: &Recorded, terms: &Terms<'_>) -> Result<Judgement, 
         }
     }
     let findings = [lost.finding("reads have too little"), invented.finding("reads have too much")];
-    let remark = usual.map(|_| format!("the total of {right} is taken from the reads; --initial gives the true total"));
+    let remark =
+        first.map(|_| format!("the total of {right} is that of the first read; --initial gives the true total"));
     Ok(Judgement {
         // The read that sets the total cannot be wrong.
-        answers: (totals.len() - usize::from(usual.is_some())) as u64,
+        answers: (totals.len() - usize::from(first.is_some())) as u64,
         findings: findings.into_iter().flatten().collect(),
         remarks: Vec::from_iter(remark),
         ..Judgement::default()
@@ -58,12 +56,4 @@ fn total(history: &Recorded, read: &RecordedOperation) -> Result<i128, ParseErro
     };
     let present = balances.into_iter().filter(|balance| **balance != NOTHING);
     present.map(|balance| history.integer(*balance).map(i128::from).ok_or_else(wrong)).sum()
-}
-
-/// The most frequent total, with its first read. Of equally frequent ones, the earliest counts.
-fn most_frequent(totals: &[(usize, i128)]) -> Option<(usize, i128)> {
-    let mut counts = BTreeMap::<i128, (usize, Reverse<usize>)>::new();
-    totals.iter().for_each(|&(index, total)| counts.entry(total).or_insert((0, Reverse(index))).0 += 1);
-    let (total, (_, Reverse(first))) = counts.into_iter().max_by_key(|(_, rank)| *rank)?;
-    Some((first, total))
 }

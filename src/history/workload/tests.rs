@@ -101,7 +101,7 @@ fn a_drained_queue_returns_each_element_once() {
 fn a_bank_keeps_its_total() {
     let cases: &[(&str, &[&str])] = &[
         ("kept", &["read nil ok {0 5, 1 0}", "transfer nil ok {:from 0}", "read nil ok {0 -1, 1 6}"]),
-        ("lost_money", &["read nil ok [1 3]", "read nil ok [5 0]", "read nil ok [2 3]"]),
+        ("lost_money", &["read nil ok [5 0]", "read nil ok [1 3]", "read nil ok [2 2]"]),
         ("lost_money", &["read nil ok {0 2, 1 3}", "read nil ok {0 2, 1 nil}"]),
         ("invented_money", &["read nil ok [5 0]", "read nil ok [5 1]"]),
         ("nothing", &["read nil ok [5 0]"]),

@@ -6,7 +6,6 @@ const States = (() => {
   /** @type {{ kind: string, initial: string, operations: [number, string, string][] } | undefined} */
   const changes = Run.changes
   const fold = /** @type {HTMLDetailsElement} */ (document.getElementById('state'))
-  const INTEGER = /^[-+]?\d{1,38}$/
   /** @type {Step | undefined} */
   let shown
 
@@ -22,9 +21,9 @@ const States = (() => {
   // Integers by their values, and then the other texts.
   /** @param {string[]} elements */
   function sorted(elements) {
-    const integers = elements.filter(text => INTEGER.test(text)).map(text => ({ text, value: BigInt(text) }))
-    integers.sort((one, other) => Number(one.value - other.value))
-    return [...integers.map(({ text }) => text), ...elements.filter(text => !INTEGER.test(text)).sort()]
+    const isInteger = (/** @type {string} */ text) => Number.isInteger(Number(text))
+    const integers = elements.filter(isInteger).sort((one, other) => Number(one) - Number(other))
+    return [...integers, ...elements.filter(text => !isInteger(text)).sort()]
   }
 
   /** @param {Step} step */
@@ -55,7 +54,7 @@ const States = (() => {
   /** @param {Step | undefined} step @param {number} number */
   function offer(step, number) {
     const summary = /** @type {HTMLElement} */ (fold.firstElementChild)
-    const abridged = changes !== undefined && /…| more,/.test(step?.state ?? '') ? step : undefined
+    const abridged = step !== undefined && whole(step).length > step.state.length ? step : undefined
     fold.hidden = abridged === undefined
     summary.textContent = `the whole state ${step?.isWrong ? 'before the wrong answer' : `after step ${number}`}`
     if (abridged === shown) return

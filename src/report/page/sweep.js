@@ -3,11 +3,14 @@
 // failures this is. The address gives only numbers, so it cannot make a link to any other place.
 
 const Sweep = (() => {
+  const DEPTH_MAX = 9
+
   function build() {
-    const [, depth, failure] = /^\?sweep=([1-9])&failure=(\d+)$/.exec(location.search) ?? []
+    const query = new URLSearchParams(location.search)
+    const [depth, failure] = [Number(query.get('sweep')), Number(query.get('failure'))]
     const link = /** @type {HTMLAnchorElement} */ (document.getElementById('sweep'))
-    if (depth === undefined) return
-    link.href = `${'../'.repeat(Number(depth))}index.html#way${failure}`
+    if (!Number.isInteger(depth) || depth < 1 || depth > DEPTH_MAX || !Number.isInteger(failure)) return
+    link.href = `${'../'.repeat(depth)}index.html#way${failure}`
     link.hidden = false
   }
 

@@ -11,7 +11,9 @@ pub fn samples() -> Vec<Vec<u8>> {
         let name = path.file_name().expect("a name").to_string_lossy();
         !["README.md", "FORMATS.md", "MODELS.md", "TRANSACTIONS.md", "verdicts.txt"].contains(&&*name)
             && !name.ends_with(".gz")
-            && !path.parent().is_some_and(|folder| folder.ends_with("kafka") || folder.ends_with("transactions"))
+            && !path
+                .parent()
+                .is_some_and(|folder| ["kafka", "promises", "transactions"].iter().any(|name| folder.ends_with(name)))
     };
     files.filter(|(path, _)| is_history(path)).map(|(_, text)| text).collect()
 }
