@@ -70,7 +70,8 @@ impl Command {
     /// if the run fails.
     fn code(&self) -> i32 {
         let is_violated = self.output.iter().any(|line| {
-            line.contains("NOT linearizable") || line.contains("LOST RECORD") || line.starts_with("FAILED ")
+            ["NOT linearizable", "LOST RECORD", "promise BROKEN"].iter().any(|verdict| line.contains(verdict))
+                || line.starts_with("FAILED ")
         });
         let is_planted =
             !["shrink", "why"].contains(&&*self.words[0]) && self.words.iter().any(|word| word == "--plant");

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use crate::history::engine::conflict::{self, Conflict};
 use crate::history::engine::precedence::{self, Precedence};
 use crate::history::engine::queue::Queues;
-use crate::history::engine::search::{Found, Object, Op, SearchCost, search};
+use crate::history::engine::search::{BRIEF_STEPS, Found, Object, Op, SearchCost, search};
 use crate::history::engine::sets::{self, Sets};
 use crate::history::engine::shortcuts::{self, Outcome};
 use crate::history::engine::zones::Zones;
@@ -402,7 +402,7 @@ fn in_stages(
     let is_decided = || !is_long && by_shortcut().is_some();
     let (found, effort) = SearchTask { history, entries, precedence, budget, is_decided: &is_decided }.search(start);
     // The shortcut of a short history costs little, so it is taken again for its result.
-    let has_given_up = !is_long && matches!(found, Found::Undecided(_));
+    let has_given_up = !is_long && effort.steps > BRIEF_STEPS && matches!(found, Found::Undecided(Exhausted::Steps));
     has_given_up.then(by_shortcut).flatten().unwrap_or((Outcome::Searched(found), effort))
 }
 

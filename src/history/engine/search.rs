@@ -519,7 +519,7 @@ fn hash<const N: usize>(state: &SearchState<N>) -> u64 {
 pub const WIDTH_MAX: usize = 32_768;
 
 /// The steps after which other deciders get their turn.
-const BRIEF_STEPS: u64 = 20_000;
+pub(super) const BRIEF_STEPS: u64 = 20_000;
 
 /// How many operations the search tries between two looks at the caller's clock.
 const STEPS_PER_LOOK: u64 = 512;
