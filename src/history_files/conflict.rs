@@ -43,7 +43,7 @@ pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
     let (invoked, returned) = (history.stamp(entry.call), (entry.ret != OPEN).then(|| history.stamp(entry.ret)));
     let told = value.to_string();
     let index = history.entries.binary_search_by_key(&entry.call, |entry| entry.call).ok();
-    CoreOperation { index, client: u64::from(entry.process), f, value, told, invoked, returned }
+    CoreOperation { index, client: u64::from(entry.process), f: f.to_owned(), value, told, invoked, returned }
 }
 
 /// The same for a failed one, which has no index.
@@ -111,7 +111,7 @@ pub fn of_log(history: &[Operation], index: usize, told: String) -> CoreOperatio
     };
     let value = serde_json::to_value(answered).expect("invariant: names are keys");
     let (client, invoked, returned) = (u64::from(client.0), invoked.0, returned.map(|at| at.0));
-    CoreOperation { index: Some(index), client, f, value, told, invoked, returned }
+    CoreOperation { index: Some(index), client, f: f.to_owned(), value, told, invoked, returned }
 }
 
 fn asked_of_key(KeyOperation { key, command }: KeyOperation) -> Asked {
@@ -186,7 +186,7 @@ pub struct CoreOperation {
     pub index: Option<usize>,
     pub client: u64,
     /// The operation's name.
-    pub f: &'static str,
+    pub f: String,
     /// The value, or values.
     pub value: Value,
     /// The value for people. A long answer is summarised.
@@ -201,7 +201,7 @@ impl CoreOperation {
     pub(super) fn written(&self) -> written::CoreOperation {
         written::CoreOperation {
             client: self.client,
-            f: self.f.to_owned(),
+            f: self.f.clone(),
             index: self.index,
             invoked: self.invoked,
             returned: self.returned,

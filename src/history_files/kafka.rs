@@ -116,7 +116,7 @@ fn core_operation(file: &KafkaFile, index: usize) -> CoreOperation {
     CoreOperation {
         index: Some(index),
         client: operation.process.into(),
-        f: operation.f,
+        f: operation.f.to_owned(),
         value: value_of(&file.history, operation),
         told: format!("{ending}{}", file.history.words(operation)),
         invoked: file.stamp(operation.invoked),

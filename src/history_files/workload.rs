@@ -136,15 +136,12 @@ fn core_operation(history: &Recorded, index: usize) -> CoreOperation {
         Ending::Failed => "(failed) ",
         Ending::Unknown => "(unknown) ",
     };
-    let name = history.f(operation);
-    let f = USUAL_NAMES.into_iter().find(|usual| *usual == name);
-    let unusual_name = if f.is_some() { String::new() } else { format!("{name} ") };
     CoreOperation {
         index: Some(index),
         client: operation.process.into(),
-        f: f.unwrap_or("call"),
+        f: history.f(operation).to_owned(),
         value: json_of(&history.values, operation.value()),
-        told: format!("{ending}{unusual_name}{}", history.words(operation)),
+        told: format!("{ending}{}", history.words(operation)),
         invoked: history.stamp(operation.invoked),
         returned: operation.completed.map(|moment| history.stamp(moment)),
     }
@@ -174,24 +171,3 @@ pub(super) fn json_of(values: &Values, form: Form) -> Value {
         }
     }
 }
-
-/// A conflict has these names of operations as they are. Any other stands before the operation's value.
-const USUAL_NAMES: [&str; 17] = [
-    "add",
-    "append",
-    "broadcast",
-    "cas",
-    "dec",
-    "delete",
-    "dequeue",
-    "drain",
-    "enqueue",
-    "generate",
-    "get",
-    "inc",
-    "put",
-    "read",
-    "transfer",
-    "txn",
-    "write",
-];

@@ -143,7 +143,7 @@ fn table(core: &[CoreOperation], clock: Clock) -> String {
     let mut rows = vec![["client", "f", "value", "invoked", "returned"].map(str::to_owned)];
     rows.extend(core.iter().take(ROWS_MAX).map(|told| {
         let returned = told.returned.map_or("never".to_owned(), |at| moment(at, clock));
-        [told.client.to_string(), told.f.to_owned(), short(&told.told), moment(told.invoked, clock), returned]
+        [told.client.to_string(), told.f.clone(), short(&told.told), moment(told.invoked, clock), returned]
     }));
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..5).map(width).collect();

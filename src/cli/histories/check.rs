@@ -102,7 +102,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         let is_run = arguments.files.iter().any(|file| file.join(files::VERDICT).exists());
         let run = if is_run { "; the run's summary.txt has the verdict of its other checks" } else { "" };
         let empty = counted(total.empty, "history", "histories");
-        complain(format_args!("kraftbed: nothing was checked in {empty}: no answered operation observes a value{run}"));
+        complain(format_args!("kraftbed: nothing was checked in {empty}: no answer could be wrong{run}"));
     }
     Ok(show::unless_unwritten(exit, unsaid.or(said.err())))
 }

@@ -134,7 +134,8 @@ impl Flags {
 }
 
 fn parse_model(text: &str) -> Result<Model, String> {
-    Model::parse(text).ok_or_else(|| format!("expected one of {MODELS}, found {text}"))
+    let others = "for transactions, counters and other workloads, leave --model out, or see --promise";
+    Model::parse(text).ok_or_else(|| format!("expected one of {MODELS}, found {text}; {others}"))
 }
 
 fn parse_promise(text: &str) -> Result<Promise, String> {

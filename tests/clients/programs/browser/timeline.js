@@ -59,7 +59,7 @@ async function followsTheOrder(page, wrong) {
   const last = await page.evaluate(() => Order.steps().length - 1)
   const state = await page.evaluate(number => Order.steps()[number - 1].state, last)
   // The words of a long state differ at the wrong answer, where they have the elements of the violation.
-  const ends = words => (words.includes(' more') ? [words.split(', ')[0], words.split(', ').at(-1)] : [words])
+  const ends = words => (words.includes(' more') ? [words.split(', ')[0], words.split(', without ')[0].split(', ').at(-1)] : [words])
   assert.deepEqual(ends(state), ends(wrong.state))
   assert.ok((await event(page)).endsWith(`step ${last} of the order; after it: ${state}`), await event(page))
   assert.ok((await texts(page)).some(({ text }) => text === `${last}. ${state}`))
