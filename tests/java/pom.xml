@@ -16,7 +16,6 @@
     <!-- Lists of libraries. With the scope `provided`, the compiler also sees those that they need only to run. -->
     <module>../../src/cores/kafka-server</module>
     <module>../../src/kits/junit</module>
-    <module>../../src/kits/application/sql</module>
 
     <module>jvm-runtime</module>
     <module>jvm-kit</module>

@@ -85,9 +85,6 @@ new version there, and in its build files.")]
     Application {
         class_path: String,
         folder: PathBuf,
-        /// Add H2 and its driver.
-        #[arg(long)]
-        sql: bool,
         /// Add the PostgreSQL that is installed on this machine, and its driver.
         #[arg(long)]
         postgres: bool,
@@ -127,9 +124,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository, &|line| remark(line))?))?;
             Ok(Exit::Passed)
         }
-        Action::Application { class_path, folder, sql, postgres } => {
-            let databases = application::Databases { has_h2: *sql, has_postgres: *postgres };
-            application::build_core(class_path, folder, databases, &|line| remark(line)).map_err(CoreError::Silent)?;
+        Action::Application { class_path, folder, postgres } => {
+            let database = if *postgres { application::Database::Postgres } else { application::Database::None };
+            application::build_core(class_path, folder, database, &|line| remark(line)).map_err(CoreError::Silent)?;
             // The scenarios of the tests name this script.
             consent::remember(&folder.join(application::SCRIPT).to_string_lossy())?;
             Ok(Exit::Passed)

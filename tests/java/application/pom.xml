@@ -10,10 +10,6 @@
       <groupId>kraftbed</groupId><artifactId>kafka-server</artifactId><version>1</version>
       <type>pom</type><scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>kraftbed</groupId><artifactId>application-sql</artifactId><version>1</version>
-      <type>pom</type><scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -24,7 +20,7 @@
         <configuration>
           <sources>
             <source>${src}/kits/application/simulated</source>
-            <source>${src}/kits/application/sql</source>
+            <source>${src}/kits/application/postgres</source>
           </sources>
         </configuration>
       </plugin>

@@ -10,25 +10,24 @@ use crate::adapters::build::junit::class_path::{self, ClassPath};
 use crate::adapters::build::junit::postgres;
 use crate::adapters::build::junit::program::{Rewrite, compile};
 use crate::adapters::build::jvm_kit::JvmKit;
-use crate::adapters::build::kafka::layout;
 use crate::adapters::build::kafka::maven::Request;
 use crate::adapters::build::kafka::server::Kit;
 use crate::adapters::build::source_files::sources;
 use crate::adapters::build::{cache, java, tool};
 use crate::progress::Task;
 
-/// The database servers that a core has. Spring Boot acts on the mere presence of their libraries.
-#[derive(Clone, Copy)]
-pub(crate) struct Databases {
-    pub has_h2: bool,
-    pub has_postgres: bool,
+/// The database server that a core has. Spring Boot acts on the mere presence of a driver.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Database {
+    None,
+    Postgres,
 }
 
 /// Writes [`SCRIPT`] into this folder. The class path is that of the application's tests.
 pub(crate) fn build_core(
     class_path: &str,
     folder: &Path,
-    databases: Databases,
+    database: Database,
     tell: &dyn Fn(&str),
 ) -> Result<(), String> {
     let mut class_path = ClassPath { entries: class_path::of_user(class_path)? };
@@ -38,16 +37,10 @@ pub(crate) fn build_core(
     let root = cache::root(tell)?;
     let kit = Kit::find(&root, tell)?;
     let mut files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
-    if databases.has_h2 {
-        let is_h2 = |entry: &PathBuf| entry.is_file() && layout::file_name(entry).starts_with("h2-");
-        class_path.entries.retain(|entry| !is_h2(entry));
-        class_path.entries.extend(Request::of_kit("application/sql").jars(&root, tell)?);
-    } else {
-        files.retain(|(path, _)| !path.starts_with("sql/"));
-    }
-    if databases.has_postgres {
-        let (_, shim) = files.iter().find(|(path, _)| *path == SHIM).expect("invariant: the kit has the shim");
-        postgres::prepare(shim, &root, folder, tell)?;
+    if database == Database::Postgres {
+        let shim =
+            Vec::from_iter(files.iter().filter(|(path, _)| path.starts_with("postgres/") && path.ends_with(".c")));
+        postgres::prepare(&Vec::from_iter(shim.iter().map(|(_, text)| *text)), &root, folder, tell)?;
         if class_path.jar("postgresql").is_none() {
             class_path.entries.extend(Request::of_kit("application/postgres").jars(&root, tell)?);
         }
@@ -73,7 +66,7 @@ pub(crate) fn script_of(command: &str) -> Option<&str> {
 /// Builds the artifact if necessary. Returns its version, and the folder of the files.
 pub(in crate::adapters) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
     let mut files = sources(FOLDER);
-    files.retain(|(path, _)| !["simulated/", "sql/", "postgres/"].iter().any(|folder| path.starts_with(folder)));
+    files.retain(|(path, _)| !["simulated/", "postgres/"].iter().any(|folder| path.starts_with(folder)));
     let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
     let build = |place: &Path| {
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
@@ -94,8 +87,6 @@ pub(crate) const SCRIPT: &str = "core";
 
 const FOLDER: &str = "application";
 
-const SHIM: &str = "postgres/shim.c";
-
 const MAIN: &str = "kraftbed.application.Adapter";
 
 #[cfg(test)]
@@ -104,9 +95,10 @@ mod tests {
 
     #[test]
     fn only_the_options_of_the_kit_may_follow_its_script() {
-        let has_script = |options: &str| script_of(&format!("target/sql/core {options}")) == Some("target/sql/core");
+        let has_script =
+            |options: &str| script_of(&format!("target/postgres/core {options}")) == Some("target/postgres/core");
         assert!(has_script(
-            r"-Dkraftbed.worlds=1 -Dkraftbed.class=shop.A\$B -Dkraftbed.postgres=target/sql/postgres.txt"
+            r"-Dkraftbed.worlds=1 -Dkraftbed.class=shop.A\$B -Dkraftbed.postgres=target/postgres/postgres.txt"
         ));
         assert!(has_script("-Dkraftbed.test=shop.ShopTest.sells -Xmx4g"));
         for options in [

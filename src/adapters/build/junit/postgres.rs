@@ -17,14 +17,14 @@ use crate::adapters::build::{cache, tool};
 use crate::progress::Task;
 use crate::text::plain;
 
-/// Writes [`SETTINGS`] into the folder of a core. `shim` is the source of the library that the server preloads.
-pub(super) fn prepare(shim: &str, root: &Path, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+/// Writes [`SETTINGS`] into the folder of a core. `shim` has the sources of the library that the server preloads.
+pub(super) fn prepare(shim: &[&str], root: &Path, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
     let programs = find_programs()?;
     let server = programs.join("postgres");
     let failure = || format!("{} does not tell its version", server.display());
     let version = tool::output(Command::new(&server).arg("--version"), PACKAGE, failure)?;
     let binary = cache::sha256(&fs::read(&server).map_err(tool::at(&server))?);
-    let recipe = format!("postgres-{}", cache::hash([shim, &binary, &format!("{INITDB:?} {DROP_TEMPLATES}")]));
+    let recipe = format!("postgres-{}", cache::hash([&shim.concat(), &binary, &format!("{INITDB} {CREATE_UNNAMED}")]));
     let build = |place: &Path| {
         let _task = Task::announced("preparing PostgreSQL for the simulator, once", tell);
         compile_shim(shim, place)?;
@@ -41,11 +41,12 @@ pub(super) fn prepare(shim: &str, root: &Path, folder: &Path, tell: &dyn Fn(&str
 
 /// The folder that the user names, or else the newest release in the usual places.
 fn find_programs() -> Result<PathBuf, String> {
-    let has_server = |folder: &PathBuf| ["postgres", "initdb"].iter().all(|program| folder.join(program).is_file());
+    let has_server =
+        |folder: &PathBuf| ["postgres", "initdb", "psql"].iter().all(|program| folder.join(program).is_file());
     if let Some(named) = std::env::var_os(VARIABLE).filter(|named| !named.is_empty()).map(PathBuf::from) {
         let wrong = || {
             let found = plain::line(named.display());
-            format!("{VARIABLE}: found {found}; expected a folder with postgres and initdb, from {PACKAGE}")
+            format!("{VARIABLE}: found {found}; expected a folder with postgres, initdb and psql, from {PACKAGE}")
         };
         let folder = [named.clone(), named.join("bin")].into_iter().find(has_server).ok_or_else(wrong)?;
         return folder.canonicalize().map_err(tool::at(&folder));
@@ -67,10 +68,15 @@ fn major_of(release: &Path) -> u32 {
     name.split('.').next().and_then(|major| major.parse().ok()).unwrap_or_default()
 }
 
-fn compile_shim(source: &str, place: &Path) -> Result<(), String> {
-    tool::write(&place.join("shim.c"), source)?;
+fn compile_shim(sources: &[&str], place: &Path) -> Result<(), String> {
     let mut compiler = Command::new("cc");
-    compiler.current_dir(place).args(["-O2", "-shared", "-fPIC", "-o", "shim.so", "shim.c", "-ldl"]);
+    compiler.current_dir(place).args(["-O2", "-shared", "-fPIC", "-o", "shim.so"]);
+    for (number, source) in sources.iter().enumerate() {
+        let file = format!("shim{number}.c");
+        tool::write(&place.join(&file), source)?;
+        compiler.arg(file);
+    }
+    compiler.arg("-ldl");
     let failure = || format!("the shim for PostgreSQL cannot be compiled; it needs {COMPILER}");
     tool::run(&mut compiler, COMPILER, failure)
 }
@@ -90,7 +96,7 @@ fn create_cluster(programs: &Path, cluster: &Path) -> Result<(), String> {
         r#""$0/initdb" {INITDB} --locale=C.UTF-8 data || "$0/initdb" {INITDB} --locale=C data &&
         echo "$1" | "$0/postgres" --single -F -D data postgres"#
     );
-    shell.args(["-c", &script]).arg(programs).arg(DROP_TEMPLATES);
+    shell.args(["-c", &script]).arg(programs).arg(CREATE_UNNAMED);
     tool::run(&mut shell, "a shell", || format!("initdb of {} cannot create a cluster", programs.display()))?;
     let mut copy = Command::new("cp");
     copy.arg("-R").arg(temporary.path().join("data")).arg(cluster);
@@ -104,10 +110,10 @@ const VARIABLE: &str = "KRAFTBED_POSTGRES";
 const PACKAGE: &str = "PostgreSQL's server (the package postgresql on Debian and Ubuntu, postgresql-server on Fedora)";
 const COMPILER: &str = "a C compiler (the package build-essential on Debian and Ubuntu, gcc on Fedora)";
 
-/// Each run copies the cluster, so it has small segments and only one database.
+/// Each run copies the cluster, so it has small segments.
 const INITDB: &str = "--no-sync --auth=trust --username=postgres --encoding=UTF8 --wal-segsize=1";
-const DROP_TEMPLATES: &str =
-    "update pg_database set datistemplate = false\ndrop database template0\ndrop database template1";
+/// The kit's `Template.java` gives this database the name of a test's.
+const CREATE_UNNAMED: &str = "create database kraftbed";
 
 /// The shim changes to the same user.
 const NOBODY: u32 = 65534;

@@ -73,7 +73,7 @@ static struct reply ask(enum kind kind, int64_t value) {
     sigfillset(&all);
     sigprocmask(SIG_SETMASK, &all, &former);
     if (send(control, &report, sizeof report, MSG_NOSIGNAL) != sizeof report
-        || recv(control, &reply, sizeof reply, MSG_WAITALL) != sizeof reply) {
+        || recvfrom(control, &reply, sizeof reply, MSG_WAITALL, NULL, NULL) != sizeof reply) {
         _exit(EXIT_FAILURE);
     }
     now_micros = reply.now_micros;

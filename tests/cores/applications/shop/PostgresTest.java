@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import kraftbed.application.KraftbedTest;
 import kraftbed.application.SqlDatabase;
 import kraftbed.application.Testbed;
@@ -65,17 +67,29 @@ class PostgresTest {
         });
     }
 
+    /** Several threads hold locks and commit all the time, so that each fault meets open transactions. */
     @KraftbedTest(brokers = 1, seeds = 4)
     void passesWithEachCommitWholeAndAllLocksFree(Testbed bed) {
-        SqlTest.transferAllTheTime(bed, bed.postgres("bank"));
+        var database = bed.postgres("bank").setUp("""
+            create table accounts (id int primary key, sum int); insert into accounts values (0, 0), (1, 0);
+            create table transfers (id bigserial primary key); create table lost (id bigint)""");
+        bed.application("Transfers", () -> {
+            new Thread(() -> transfer(database.url())).start();
+            transfer(database.url());
+        });
+        bed.afterFaults(() -> {
+            assertEquals(List.of(), database.rows("select * from lost"));
+            assertTrue(database.number("select sum from accounts where id = 0 for update") > 0);
+            assertEquals(2, database.number(
+                "select count(*) from accounts where abs(sum) = (select count(*) from transfers)"));
+        });
     }
 
     /** Its output has the server's random values and times, so a repeated run would show a difference. */
     @KraftbedTest(brokers = 1, seeds = 2)
-    void passesBesideH2AndASecondServer(Testbed bed) {
+    void passesBesideASecondServer(Testbed bed) {
         var first = bed.postgres("first");
         var second = bed.postgres("second");
-        var imitation = bed.sqlDatabase("third");
         bed.application("Reader", () -> {
             try (Connection connection = connect(first); var query = connection.prepareStatement(
                 "select gen_random_uuid(), random(), clock_timestamp(), pg_backend_pid(), ?::uuid, ?::numeric")) {
@@ -86,14 +100,7 @@ class PostgresTest {
                 }
             }
         }).instances(1);
-        bed.afterFaults(() -> assertEquals(List.of(1L, 1L, 1L),
-            List.of(first.number("select 1"), second.number("select 1"), imitation.number("select 1"))));
-    }
-
-    @KraftbedTest(brokers = 1, seeds = 1)
-    void hasAWrongSchema(Testbed bed) {
-        idle(bed, bed.postgres("db").setUp("create table ä (id int);\ncreate table t (id integr)"));
-        bed.afterFaults(() -> { });
+        bed.afterFaults(() -> assertEquals(2, first.number("select 1") + second.number("select 1")));
     }
 
     @KraftbedTest(brokers = 1, seeds = 1)
@@ -103,11 +110,24 @@ class PostgresTest {
         bed.afterFaults(() -> { });
     }
 
-    /** H2 2.3.232 answers this query with an exception of its own code. */
-    @KraftbedTest(brokers = 1, seeds = 1)
-    void meetsAnErrorOfH2(Testbed bed) {
-        var database = idle(bed, bed.sqlDatabase("db"));
-        bed.afterFaults(() -> database.rows("select insert('a', 2, 2147483647, 'b')"));
+    private static void transfer(String url) {
+        long committed = 0;
+        while (true) {
+            LockSupport.parkNanos(200_000_000);
+            try (Connection connection = DriverManager.getConnection(url); var sql = connection.createStatement()) {
+                sql.execute("insert into lost select " + committed + " where " + committed
+                    + " > 0 and not exists (select * from transfers where id = " + committed + ")");
+                connection.setAutoCommit(false);
+                sql.execute("update accounts set sum = sum + 1 where id = 0");
+                sql.execute("update accounts set sum = sum - 1 where id = 1");
+                ResultSet added = sql.executeQuery("insert into transfers values (default) returning id");
+                long id = added.next() ? added.getLong(1) : 0;
+                connection.commit();
+                committed = id;
+            } catch (SQLException e) {
+                System.err.println(e.getMessage());
+            }
+        }
     }
 
     private static SqlDatabase idle(Testbed bed, SqlDatabase database) {

@@ -64,13 +64,6 @@ class ServicesTest {
     }
 
     @KraftbedTest(brokers = 1)
-    void usesSqlThatH2Lacks(Testbed bed) {
-        bed.sqlDatabase("shop").setUp("create table notes (words tsvector)");
-        bed.application(Invoices.class);
-        Loop.input(bed);
-    }
-
-    @KraftbedTest(brokers = 1)
     void passesWithAJournalAsADependency(Testbed bed) {
         useJournal(bed, bed.dependency("journal", Journal.class).host());
     }

@@ -30,8 +30,37 @@ fn a_story_shows_the_statements_behind_each_mistake() {
     ] {
         fails_with(&project, &format!("ShippingTest#{test}"), &[ONE_JVM], &words);
     }
-    let words = ["the dependency db starts", "type \"integr\" does not exist, in line 2: create table t"];
-    fails_with(&project, "PostgresTest#hasAWrongSchema", &[ONE_JVM], &words);
+}
+
+#[test]
+fn a_story_shows_the_whole_call_of_its_record() {
+    let project = project("postgres-batches", "shop");
+    let rolled_back = "rolls back for n1 a transaction that inserts";
+    for (test, words) in [
+        ("ignoresAnErrorBehindItsRecords", ["runs for n1: insert into stored values ('value-", "23505", rolled_back]),
+        (
+            "ignoresAnErrorBeforeItsRecords",
+            ["('taken') → error 23505", "it skips the", "insert into stored values ('value-"],
+        ),
+        ("insertsAnArrayTwiceThroughAFunction", ["runs and commits", "copy_all('{value-", "into copies"]),
+        ("waitsForItsOwnLock", ["wait in: insert into stored", "another transaction is open", "catches up"]),
+    ] {
+        fails_with(&project, &format!("BatchesTest#{test}"), &[ONE_JVM], &words);
+    }
+}
+
+#[test]
+fn a_story_calls_only_the_rows_of_the_table_committed() {
+    maven(&project("postgres-law", "shop"), "TrueStoryTest", &[ONE_JVM]).unwrap();
+}
+
+#[test]
+fn a_test_sets_up_roles_schemas_settings_and_databases() {
+    let project = project("postgres-set-up", "shop");
+    let told = maven(&project, "SetUpTest#passes*", &["-Dkraftbed.options=--jobs 1 --check-determinism 1"]).unwrap();
+    assert_eq!(told.matches(" passes ").count(), 4, "{told}");
+    let words = ["the dependency db starts", "line 2: ERROR: type \"integr\" does not exist", "parameter \"wal_levl\""];
+    fails_with(&project, "SetUpTest#hasAWrong*", &[ONE_JVM], &words);
 }
 
 #[test]
@@ -65,19 +94,14 @@ fn an_endless_query_ends_its_run_and_no_process_outlives_a_kill() {
 }
 
 #[test]
-fn an_error_of_h2_leaves_the_run_undecided_and_names_the_real_server() {
-    let words = ["UNDECIDED", "H2 has had an internal error; bed.postgres gives the test a real PostgreSQL"];
-    fails_with(&project("postgres-h2", "shop"), "PostgresTest#meetsAnErrorOfH2", &[ONE_JVM], &words);
-}
-
-#[test]
 fn without_the_server_one_message_names_its_package() {
     let project = project("postgres-missing", "shop");
     let mut maven = Command::new("mvn");
-    maven.args(["--batch-mode", "--quiet", "test", "-Dtest=ShippingTest#isCorrect"]).current_dir(&project);
+    maven.args(["--batch-mode", "--quiet", "test", "-Dtest=ShopTest", "-Dkraftbed.seeds=1"]).current_dir(&project);
     let output = maven.env("KRAFTBED", tested::program()).env("KRAFTBED_POSTGRES", "/nowhere").output().expect("Maven");
     let told = String::from_utf8_lossy(&output.stdout);
     assert!(!output.status.success() && told.contains("the package postgresql"), "{told}");
+    assert_eq!(told.matches(" passes ").count(), 2, "the tests without SQL pass: {told}");
 }
 
 /// The processes that work in a cluster below this folder.

@@ -5,17 +5,10 @@ use crate::ROOT;
 use crate::support::program::{folder, printed, shell};
 
 #[test]
-fn the_database_keeps_its_commits_and_understands_usual_statements_of_postgresql() {
-    let told = maven(&project("application-sql", "shop"), "SqlTest", &[REPEATS_RUNS]).unwrap();
-    assert_eq!(told.matches(" passes ").count(), 2, "{told}");
-    assert_eq!(told.matches("the database is H2").count(), 2, "{told}");
-}
-
-#[test]
 fn an_outbox_outside_the_transaction_of_its_payment_loses_a_receipt() {
     let project = project("application-outbox", "shop");
     shell(&project, "sed -i '/insert into outbox/i database.commit();' src/main/java/shop/Payments.java");
-    let words = ["reaches receipts", "an insert into payments: ", "shop on n5"];
+    let words = ["reaches receipts", "a transaction that inserts 1 row into payments", "shop on n5"];
     fails_with(&project, "ShopTest#eachOrderIsPaidOnce", &[ONE_JVM], &words);
 }
 
@@ -30,13 +23,12 @@ fn dependencies_have_addresses_and_faults_and_keep_their_disks() {
         "reads one record again and again",
         "answers GET /refused from n1 by the status 400",
         "A connection to journal.invalid and to localhost:7000 has failed",
-        "has refused this statement: create table notes",
         // The recorded replay of that run has messages of another protocol than Kafka's.
         "lines ==> expected",
         "(at ServicesTest.java:",
     ];
     let told = fails_with(&project, "ServicesTest,!ServicesTest#passes*", &[ONE_JVM], &words);
-    assert!(told.contains("Tests run: 5, Failures: 5, Errors: 0"));
+    assert!(told.contains("Tests run: 4, Failures: 4, Errors: 0"));
 }
 
 #[test]
@@ -48,10 +40,9 @@ fn an_executable_jar_runs_with_its_pool_jpa_flyway_and_the_settings_for_postgres
     shell(&project, &format!("sed -i s/KIT_VERSION/{version}/ pom.xml && mvn -B -q package -DskipTests"));
     let words = [
         "booksEachRecordOnce passes 5 runs",
-        "booksInARealPostgres passes 5 runs",
         "has no result",
         "exhausted for in-",
-        "Tests run: 3, Failures: 1, Errors: 0",
+        "Tests run: 2, Failures: 1, Errors: 0",
     ];
     let told = fails_with(&project, "LedgerTest", &[REPEATS_RUNS, "-Dkraftbed.seeds=5"], &words);
     assert!(!told.contains("u001b") && !told.contains(" --- ["), "the log lines have no colours and no prefix");

@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The code that the processes of one test run: the tests' class path, executable jars, and the SQL servers. */
-record Libraries(List<ExecutableJar> jars, boolean hasH2, boolean hasPostgres) {
+/** The code that the processes of one test run: the tests' class path, executable jars, and PostgreSQL. */
+record Libraries(List<ExecutableJar> jars, boolean hasPostgres) {
     static Libraries of(Testbed bed) {
         return new Libraries(bed.programs().map(it -> it.jar).filter(Objects::nonNull).distinct().toList(),
-            bed.has(SqlDatabase.Engine.H2), bed.has(SqlDatabase.Engine.POSTGRES));
+            bed.hasPostgres());
     }
 
     /** The folder of the core. Tests with equal libraries share one. */
@@ -26,11 +26,9 @@ record Libraries(List<ExecutableJar> jars, boolean hasH2, boolean hasPostgres) {
         return folderIn(build).resolve("postgres.txt");
     }
 
-    /** A sentence for each kind of database that the runs have had, behind a line break. */
-    String databasesInWords(Path build) throws IOException {
-        String ofH2 = "\nthe database is H2, which differs from PostgreSQL; bed.postgres gives a test the real one";
-        String ofPostgres = hasPostgres ? "\nthe database is " + Files.readAllLines(postgresIn(build)).get(0) : "";
-        return ofPostgres + (hasH2 ? ofH2 : "");
+    /** A sentence about the database, behind a line break; empty without one. */
+    String databaseInWords(Path build) throws IOException {
+        return hasPostgres ? "\nthe database is " + Files.readAllLines(postgresIn(build)).get(0) : "";
     }
 
     /** Writes the class path to the file {@code list}, and returns kraftbed's arguments that build the core. */
@@ -42,6 +40,6 @@ record Libraries(List<ExecutableJar> jars, boolean hasH2, boolean hasPostgres) {
     }
 
     private Stream<String> servers() {
-        return Stream.of(hasH2 ? "sql" : null, hasPostgres ? "postgres" : null).filter(Objects::nonNull);
+        return Stream.ofNullable(hasPostgres ? "postgres" : null);
     }
 }

@@ -137,7 +137,7 @@ final class Runs {
         String known = String.join(", ", report.knownFindings());
         System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes " + report.runs()
             + (known.isEmpty() ? "" : "; workarounds have repaired or excused these defects of Kafka: " + known)
-            + Libraries.of(bed).databasesInWords(BUILD).replace("\n", "\nkraftbed: "));
+            + Libraries.of(bed).databaseInWords(BUILD).replace("\n", "\nkraftbed: "));
         // A kept scenario has only the faults that its bug needs.
         if (scenario.startsWith(BUILD) && !report.neverMet().isEmpty()) {
             System.out.println("kraftbed: these runs never met: " + String.join("; ", report.neverMet()));
@@ -161,7 +161,7 @@ final class Runs {
     private String explain(Report.Problem failure, Path scenario) throws IOException {
         boolean hasOwnSeed = parameter("scenario").isPresent() && parameter("seed").isEmpty();
         return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "")
-            + Libraries.of(bed).databasesInWords(BUILD) + "\n" + logOf(failure)
+            + Libraries.of(bed).databaseInWords(BUILD) + "\n" + logOf(failure)
             + replayOf(scenario) + (hasOwnSeed ? "" : " -Dkraftbed.seed=" + failure.seed()) + "\n";
     }
 

@@ -2,10 +2,6 @@ package kraftbed.application;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.Blob;
-import java.sql.Clob;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,22 +13,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A database server: a real PostgreSQL, or H2 in its PostgreSQL mode. The server keeps all committed transactions, and
- * accepts any user and password. During the faults, connections break before and after statements and commits.
+ * A real PostgreSQL. The server keeps all committed transactions, and accepts any password. A session has the role that
+ * the application names, if the set-up creates roles. During the faults, connections break before and after statements
+ * and commits.
  */
 public final class SqlDatabase extends Dependency {
     static final int PORT = 5432;
+    static final String SUPERUSER = "postgres";
+    /** The simulation depends on the values that the kit gives these. */
+    private static final Set<String> FIXED_SETTINGS = Set.of("listen_addresses", "port", "unix_socket_directories",
+        "data_directory", "fsync", "max_parallel_workers_per_gather", "max_parallel_maintenance_workers", "huge_pages",
+        "dynamic_shared_memory_type", "logging_collector", "update_process_title", "track_counts", "io_method");
 
-    final Engine engine;
     final String databaseName;
-    /** Each supplies SQL on the database's machine. */
-    final List<Callable<String>> scripts = new ArrayList<>();
+    final List<Script> scripts = new ArrayList<>();
+    final Map<String, String> settings = new LinkedHashMap<>();
 
-    enum Engine { H2, POSTGRES }
+    /** It has either the path of a file or its own text. The other is empty. */
+    record Script(String path, String sql) { }
 
     /** One row of a query. The names of columns may have any case. */
     public static final class Row {
@@ -40,12 +43,9 @@ public final class SqlDatabase extends Dependency {
 
         private Row(ResultSet found) throws SQLException {
             for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
-                Object value = found.getObject(i);
-                // A large object is unreadable once its connection is closed.
-                String type = found.getMetaData().getColumnTypeName(i);
-                boolean isText = value instanceof Clob || type.equalsIgnoreCase("json") || type.equals("jsonb");
+                boolean isJson = List.of("json", "jsonb").contains(found.getMetaData().getColumnTypeName(i));
                 columns.putIfAbsent(found.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT),
-                    isText ? found.getString(i) : value instanceof Blob ? found.getBytes(i) : value);
+                    isJson ? found.getString(i) : found.getObject(i));
             }
         }
 
@@ -78,28 +78,36 @@ public final class SqlDatabase extends Dependency {
         }
     }
 
-    SqlDatabase(Engine engine, String name, String databaseName) {
+    SqlDatabase(String name, String databaseName) {
         super(name, null);
-        this.engine = engine;
         this.databaseName = databaseName;
     }
 
     /** The JDBC URL. kraftbed adds the driver to the simulated processes. */
     public String url() {
-        String scheme = engine == Engine.H2 ? "jdbc:h2:tcp://" : "jdbc:postgresql://";
-        return scheme + host() + ":" + PORT + "/" + databaseName;
+        return "jdbc:postgresql://" + host() + ":" + PORT + "/" + databaseName;
     }
 
-    /** Runs these statements, with semicolons between them, before the first instance starts. */
-    public SqlDatabase setUp(String sql) {
-        scripts.add(() -> sql);
+    /** Gives the server a setting of {@code postgresql.conf}, such as {@code wal_level} and {@code logical}. */
+    public SqlDatabase setting(String name, String value) {
+        String lowerCase = name.toLowerCase(Locale.ROOT);
+        Testbed.require(lowerCase.matches("[a-z_][\\w.]*") && !FIXED_SETTINGS.contains(lowerCase),
+            "the setting \"" + name + "\"", "a setting of PostgreSQL other than " + new TreeSet<>(FIXED_SETTINGS));
+        Testbed.require(value.lines().count() <= 1, "several lines for " + name, "one line");
+        settings.put(lowerCase, value.strip());
         return this;
     }
 
-    /** The same for the statements in a file of your project. */
+    /** Runs this script with psql, as the superuser, before the first instance starts. An error fails the test. */
+    public SqlDatabase setUp(String sql) {
+        scripts.add(new Script("", sql));
+        return this;
+    }
+
+    /** The same for a file of your project, such as the output of pg_dump. */
     public SqlDatabase setUpFrom(String path) {
         program.file(path);
-        scripts.add(() -> textOf(Files.readAllBytes(Path.of(path))));
+        scripts.add(new Script(path, ""));
         return this;
     }
 
@@ -112,10 +120,10 @@ public final class SqlDatabase extends Dependency {
             () -> rows(sql), row -> row.get(row.firstColumn()));
     }
 
-    /** Runs a query, for {@link Testbed#afterFaults}. The parameters replace the query's question marks. */
+    /** Runs a query as the superuser, for {@link Testbed#afterFaults}. The parameters replace its question marks. */
     public List<Row> rows(String sql, Object... parameters) {
         Testbed.require(Testbed.isDescribed, "a query while the test is described", "that query in afterFaults");
-        try (Connection connection = DriverManager.getConnection(url());
+        try (Connection connection = DriverManager.getConnection(url(), SUPERUSER, "");
             PreparedStatement query = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 query.setObject(i + 1, parameters[i]);
@@ -135,12 +143,5 @@ public final class SqlDatabase extends Dependency {
         List<Row> rows = rows(sql, parameters);
         Testbed.require(rows.size() == 1, rows.size() + " rows for " + sql, "one row");
         return rows.get(0).number(rows.get(0).firstColumn());
-    }
-
-    /** Database tools save scripts as UTF-8, as UTF-16 with a byte order mark, or as Latin-1. */
-    static String textOf(byte[] bytes) {
-        boolean isWide = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
-        String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        return text.contains("\uFFFD") ? new String(bytes, StandardCharsets.ISO_8859_1) : text.replace("\uFEFF", "");
     }
 }

@@ -77,7 +77,7 @@ public final class Testbed {
         return topic;
     }
 
-    /** The PostgreSQL that is installed on this machine. The name is that of its host, and of its one database. */
+    /** The PostgreSQL that is installed on this machine. The name is that of its host, and of its database. */
     public SqlDatabase postgres(String name) {
         return postgres(name, Application.hostOf(name));
     }
@@ -86,12 +86,7 @@ public final class Testbed {
     public SqlDatabase postgres(String host, String database) {
         require(database.matches("[\\w.-]{1,63}"), "the database \"" + database + "\"",
             "1 to 63 letters, digits, dots, _ and -");
-        return add(new SqlDatabase(SqlDatabase.Engine.POSTGRES, host, database));
-    }
-
-    /** H2 in its PostgreSQL mode, which needs no installation. The name is also the server's host name. */
-    public SqlDatabase sqlDatabase(String name) {
-        return add(new SqlDatabase(SqlDatabase.Engine.H2, name, Application.hostOf(name)));
+        return add(new SqlDatabase(host, database));
     }
 
     /** An HTTP server with this handler. The name is also the server's host name. */
@@ -176,8 +171,8 @@ public final class Testbed {
         return topics.values().stream().filter(topic -> topic.input != null).toList();
     }
 
-    boolean has(SqlDatabase.Engine engine) {
-        return dependencies.stream().anyMatch(it -> it instanceof SqlDatabase database && database.engine == engine);
+    boolean hasPostgres() {
+        return dependencies.stream().anyMatch(SqlDatabase.class::isInstance);
     }
 
     /** The applications and then the dependencies, in the order of their machines. */

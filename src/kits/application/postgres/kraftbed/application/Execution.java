@@ -15,7 +15,7 @@ final class Execution {
     private static final Pattern WORK = Pattern.compile("(?i)(select|with|insert|update|delete|merge|call|commit)\\b");
     /** The driver's own queries would use up the faults. */
     private static final Pattern OF_CATALOG = Pattern.compile("(?i)\\b(pg_catalog|information_schema)\\.");
-    private static final Pattern TABLE = Pattern.compile("(?i)\\b(?:into|update|from) (?:only )?([\\w.\"]+)");
+    private static final Pattern TABLE = Pattern.compile("(?i)\\b(?:into|update|from|copy) (?:only )?([\\w.\"]+)");
     /** Mappers name each column, which says little. */
     private static final Pattern MANY_COLUMNS = Pattern.compile("(?i)^select (?:[\\w.\"]+, ?){3,}[\\w.\"]+ from ");
     private static final int ROWS_KEPT = 50;
@@ -24,6 +24,11 @@ final class Execution {
     final Prepared prepared;
     /** The formats of the columns. */
     final List<Integer> formats;
+    final CopyData copied = new CopyData();
+    /** Whether the server waits for the data of a COPY. */
+    boolean isCopying;
+    /** Whether a sentence has told its writes. A cursor is completed once for each fetch. */
+    boolean isTold;
     private final List<String> parameters;
     private final List<List<String>> rows = new ArrayList<>();
     private List<String> lastRow;
@@ -76,7 +81,7 @@ final class Execution {
 
     /** The statement with its literals, its parameters, and the values of its rows. */
     List<String> texts() {
-        Stream<String> values = Stream.concat(parameters.stream(), rows.stream().flatMap(List::stream));
+        Stream<String> values = Stream.concat(parameters.stream(), shownRows().stream().flatMap(List::stream));
         String withoutPlaceholders = PARAMETER.matcher(prepared.sql).replaceAll("?");
         return Stream.concat(Stream.of(withoutPlaceholders), values.filter(Objects::nonNull)).toList();
     }
@@ -94,9 +99,16 @@ final class Execution {
     /** For example {@code 3 rows: (1, 'a'), …, (3, 'c')}. */
     String resultInWords(long count) {
         String counted = count == 0 ? "no row" : count == 1 ? "1 row" : count + " rows";
-        String first = rows.isEmpty() ? "" : ": " + inWords(rows.getFirst());
-        String last = rowCount < 2 ? "" : (rowCount > 2 ? ", …, " : ", ") + inWords(lastRow);
+        List<List<String>> shown = shownRows();
+        String first = shown.isEmpty() ? "" : ": " + inWords(shown.getFirst());
+        boolean hasLast = count > 1 && (lastRow != null || shown.size() == count);
+        String between = count > 2 ? ", …, " : ", ";
+        String last = hasLast ? between + inWords(lastRow == null ? shown.getLast() : lastRow) : "";
         return counted + first + last;
+    }
+
+    private List<List<String>> shownRows() {
+        return rows.isEmpty() ? copied.rows() : rows;
     }
 
     private static String inWords(List<String> row) {

@@ -28,6 +28,7 @@ final class PostgresLink {
         ProcessBuilder command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin/java").toString());
         command.command().addAll(JVM_OPTIONS);
         command.command().addAll(List.of("-cp", "" + classes, Controller.class.getName(), "" + installation));
+        command.command().add(Path.of("/proc/self/cwd").toRealPath().toString());
         return command.directory(new File(System.getProperty("java.io.tmpdir")))
             .redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }

@@ -3,21 +3,21 @@ package kraftbed.application;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kraftbed.host.Worlds;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.Unsupported;
 import kraftbed.postgres.Request;
 import kraftbed.postgres.Response;
+import kraftbed.postgres.SetUp;
 
 /**
  * The simulated machine of a real PostgreSQL. It passes each connection on to that server, with the machine's time.
@@ -27,15 +27,12 @@ import kraftbed.postgres.Response;
  */
 final class PostgresServer implements Testbed.Code {
     private static final int KEEPALIVE_MS = 3000;
-    private static final int SET_UP_MS_MAX = 15_000;
     private static final byte[] NO_BYTES = {};
 
     private final SqlDatabase database;
     /** The controller's name for this server, among those of all runs that play at once. */
     private final String name;
     private final Process controller = Adapter.postgresController();
-    /** The receiver of each connection's output. */
-    private final Map<Integer, Consumer<Response.Output>> receivers = new TreeMap<>();
     private final Map<Integer, PostgresSession> sessions = new TreeMap<>();
     /** It gets a permit when the server's next timer comes earlier. */
     private final Semaphore timerChanges = new Semaphore(0);
@@ -50,11 +47,10 @@ final class PostgresServer implements Testbed.Code {
     @Override
     public void run() throws Exception {
         Sim.process().afterEnd(PostgresLink.later(controller, new Request(Request.Action.KILL, name, 0, 0, NO_BYTES)));
-        boolean isNew = Run.current().createdClusters.add(database.host());
-        call(isNew ? Request.Action.CREATE : Request.Action.RECOVER, AimedFaults.draw(Integer.MAX_VALUE), NO_BYTES);
-        if (isNew) {
+        if (!Run.current().clusters.containsKey(database.host())) {
             setUp();
         }
+        call(Request.Action.START, AimedFaults.draw(Integer.MAX_VALUE), NO_BYTES);
         ServerSocket listener = new ServerSocket(SqlDatabase.PORT);
         Thread.ofPlatform().name("listener").start(() -> accept(listener));
         while (true) {
@@ -70,10 +66,22 @@ final class PostgresServer implements Testbed.Code {
         call(Request.Action.SEND, connection, bytes);
     }
 
+    /** A session can open its connection again after the server has closed it. */
+    void open(int connection, PostgresSession session) {
+        sessions.put(connection, session);
+        call(Request.Action.OPEN, connection, NO_BYTES);
+    }
+
     void close(int connection) {
-        sessions.remove(connection);
-        receivers.remove(connection);
         call(Request.Action.CLOSE, connection, NO_BYTES);
+    }
+
+    Run.Roles roles() {
+        return Run.current().clusters.get(database.host());
+    }
+
+    void onNewRole() {
+        Run.current().clusters.replace(database.host(), Run.Roles.NONE, Run.Roles.OF_APPLICATION);
     }
 
     /** The transcripts of all open connections. */
@@ -87,9 +95,7 @@ final class PostgresServer implements Testbed.Code {
                 Socket socket = listener.accept();
                 int number = ++connections;
                 PostgresSession session = new PostgresSession(this, number, socket);
-                sessions.put(number, session);
-                receivers.put(number, session::onOutput);
-                call(Request.Action.OPEN, number, NO_BYTES);
+                open(number, session);
                 session.start();
             }
         } catch (IOException e) {
@@ -97,54 +103,45 @@ final class PostgresServer implements Testbed.Code {
         }
     }
 
-    /** The empty cluster has only the database "postgres". No session can rename its own database by SQL's command. */
-    private void setUp() throws Exception {
-        execute("postgres", "update pg_database set datname = '" + database.databaseName.replace("'", "''") + "'");
-        for (Callable<String> script : database.scripts) {
-            execute(database.databaseName, script.call());
+    private void setUp() throws IOException, SQLException {
+        List<SetUp.Script> scripts = new ArrayList<>();
+        for (SqlDatabase.Script script : database.scripts) {
+            scripts.add(script.path().isEmpty() ? new SetUp.Script("", script.sql().getBytes(StandardCharsets.UTF_8))
+                : new SetUp.Script(script.path(), Adapter.readProjectFile(script.path())));
         }
-    }
-
-    private void execute(String databaseName, String sql) throws SQLException {
-        int number = ++connections;
-        WireMessage.Splitter splitter = new WireMessage.Splitter();
-        List<WireMessage> answers = new ArrayList<>();
-        receivers.put(number, output -> answers.addAll(splitter.add(output.bytes())));
-        call(Request.Action.OPEN, number, NO_BYTES);
-        send(number, WireMessage.startup(Map.of("database", databaseName, "client_encoding", "UTF8")));
-        answers.removeIf(answer -> answer.type() == WireMessage.READY);
-        send(number, WireMessage.query(sql));
-        long end = System.currentTimeMillis() + SET_UP_MS_MAX;
-        while (answers.stream().noneMatch(it -> it.type() == WireMessage.READY || it.type() == WireMessage.ERROR)) {
-            if (System.currentTimeMillis() > end) {
-                throw new SQLException("the set-up of the database waits, as for the data of a COPY");
-            }
-            Instance.sleep(Math.clamp(nextTimerMs - System.currentTimeMillis(), 1, KEEPALIVE_MS));
-            call(Request.Action.ADVANCE, 0, NO_BYTES);
+        String settings = database.settings.entrySet().stream()
+            .map(it -> it.getKey() + " = '" + it.getValue().replace("\\", "\\\\").replace("'", "''") + "'\n")
+            .collect(Collectors.joining());
+        SetUp setUp = new SetUp(database.databaseName, settings, scripts);
+        Response response = exchange(Request.Action.CREATE, 0, setUp.bytes());
+        SetUp.Result result = SetUp.Result.read(response.outputs().getFirst().bytes());
+        if (!result.error().isEmpty()) {
+            throw new SQLException("the set-up of the database fails: " + result.error());
         }
-        close(number);
-        for (WireMessage answer : answers) {
-            if (answer.type() == WireMessage.ERROR) {
-                String error = answer.errorInWords() + answer.placeOfErrorIn(sql);
-                throw new SQLException("the set-up of the database fails with " + error);
-            }
-        }
+        Run.current().clusters.put(database.host(), result.hasRoles() ? Run.Roles.OF_TEST : Run.Roles.NONE);
     }
 
     private void call(Request.Action action, int number, byte[] bytes) {
-        Request request = new Request(action, name, System.currentTimeMillis(), number, bytes);
-        Response response = PostgresLink.exchange(controller, request);
-        if (!response.trouble().isEmpty()) {
-            String running = transcripts().stream().flatMap(Transcript::unansweredStatements)
-                .map(sql -> "; it runs " + sql).collect(Collectors.joining());
-            throw Unsupported.undecided("PostgreSQL cannot go on: " + response.trouble() + running);
-        }
+        Response response = exchange(action, number, bytes);
         if (response.nextMs() < nextTimerMs) {
             timerChanges.release();
         }
         nextTimerMs = response.nextMs();
         for (Response.Output output : response.outputs()) {
-            receivers.getOrDefault(output.connection(), _ -> { }).accept(output);
+            int connection = output.connection();
+            PostgresSession session = output.isClosed() ? sessions.remove(connection) : sessions.get(connection);
+            session.onOutput(output);
         }
+    }
+
+    private Response exchange(Request.Action action, int number, byte[] bytes) {
+        Request request = new Request(action, name, System.currentTimeMillis(), number, bytes);
+        Response response = PostgresLink.exchange(controller, request);
+        if (!response.trouble().isEmpty()) {
+            String running = transcripts().stream().flatMap(it -> it.calls.unanswered())
+                .map(sql -> "; it runs " + sql).collect(Collectors.joining());
+            throw Unsupported.undecided("PostgreSQL cannot go on: " + response.trouble() + running);
+        }
+        return response;
     }
 }

@@ -6,10 +6,13 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import kraftbed.postgres.Response;
+import kraftbed.postgres.ServerFact;
+import kraftbed.postgres.WireMessage;
 
 /** One simulated connection to a {@link PostgresServer}, with the faults of its calls. */
 final class PostgresSession {
@@ -18,6 +21,7 @@ final class PostgresSession {
     private static final int LAST_REQUEST = 80877104;
     /** A client sends these messages in a row, and awaits no response before a further one. */
     private static final String PARTS_OF_CALL = "PBDEC";
+    private static final String SUPERUSER = SqlDatabase.SUPERUSER;
     private static final byte[] END = {};
 
     final Transcript transcript;
@@ -32,6 +36,9 @@ final class PostgresSession {
     /** The statement whose response the connection loses, or null. */
     private String doomed;
     private boolean isClosed;
+    /** Whether the superuser takes the place of a role that does not exist. */
+    private boolean mayLackRole;
+    private boolean lacksRole;
 
     PostgresSession(PostgresServer server, int number, Socket socket) {
         this.server = server;
@@ -47,11 +54,24 @@ final class PostgresSession {
     }
 
     void onOutput(Response.Output output) {
-        answers.add(output.bytes()).forEach(transcript::onAnswer);
-        if (doomed == null && output.bytes().length > 0) {
-            unsent.add(output.bytes());
+        List<WireMessage> messages = answers.add(output.bytes());
+        if (mayLackRole && messages.stream().anyMatch(PostgresSession::isMissingRole)) {
+            lacksRole = true;
+            return;
         }
-        if (output.isClosed() || doomed != null && transcript.isIdle()) {
+        transcript.onAnswers(messages);
+        ByteArrayOutputStream passed = new ByteArrayOutputStream();
+        for (WireMessage message : messages) {
+            if (message.type() != WireMessage.FACT) {
+                passed.writeBytes(message.bytes());
+            } else if (ServerFact.of(message).kind() == ServerFact.Kind.CREATES_ROLE) {
+                server.onNewRole();
+            }
+        }
+        if (doomed == null && !isClosed && passed.size() > 0) {
+            unsent.add(passed.toByteArray());
+        }
+        if (output.isClosed() || doomed != null && transcript.calls.isIdle()) {
             unsent.add(END);
         }
     }
@@ -75,7 +95,7 @@ final class PostgresSession {
         }
     }
 
-    /** The server accepts any user, and has no encryption. */
+    /** The server accepts any password, and has no encryption. */
     private void logIn(DataInputStream from) throws IOException {
         byte[] body = WireMessage.readBody(from);
         int code = body.length < Integer.BYTES ? 0 : ByteBuffer.wrap(body).getInt();
@@ -85,9 +105,24 @@ final class PostgresSession {
         } else if (code == CANCEL_REQUEST) {
             server.send(number, WireMessage.withLength(body));
         } else {
-            Map<String, String> parameters = WireMessage.parametersOfStartup(body);
-            server.send(number, WireMessage.startup(parameters));
+            startSession(WireMessage.parametersOfStartup(body));
         }
+    }
+
+    /** A test without roles says nothing about privileges. The driver sends the JVM's user if no role is named. */
+    private void startSession(Map<String, String> parameters) {
+        String role = server.roles() == Run.Roles.NONE ? SUPERUSER : parameters.getOrDefault("user", SUPERUSER);
+        mayLackRole = server.roles() != Run.Roles.OF_TEST || role.equals(System.getProperty("user.name"));
+        server.send(number, WireMessage.startup(parameters, role));
+        mayLackRole = false;
+        if (lacksRole) {
+            server.open(number, this);
+            server.send(number, WireMessage.startup(parameters, SUPERUSER));
+        }
+    }
+
+    private static boolean isMissingRole(WireMessage message) {
+        return message.type() == WireMessage.ERROR && message.errorMessage().matches("role \".*\" does not exist");
     }
 
     private byte[] readCall(DataInputStream from) throws IOException {
@@ -95,14 +130,14 @@ final class PostgresSession {
         WireMessage message;
         do {
             message = new WireMessage((char) from.readUnsignedByte(), WireMessage.readBody(from));
-            transcript.onRequest(message);
+            transcript.calls.onRequest(message);
             call.writeBytes(message.bytes());
         } while (PARTS_OF_CALL.indexOf(message.type()) >= 0);
         return call.toByteArray();
     }
 
     private void forward(byte[] call) {
-        String sql = transcript.takeWorkOfCall();
+        String sql = transcript.calls.takeWork();
         CallFaults.Fate fate = Run.current().callFaults.draw(sql == null || doomed != null ? null : client);
         if (fate.delayMs() > 0) {
             tellFault("takes " + fate.delayMs() + " ms before it runs for " + client.machine() + ": " + sql);
@@ -140,7 +175,7 @@ final class PostgresSession {
         }
         isClosed = true;
         unsent.add(END);
-        transcript.onClose();
+        transcript.onClientLeft();
         server.close(number);
         try {
             socket.close();

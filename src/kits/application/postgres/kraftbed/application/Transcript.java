@@ -1,262 +1,231 @@
 package kraftbed.application;
 
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftbed.application.Event.Sql.Kind;
+import kraftbed.postgres.ServerFact;
+import kraftbed.postgres.WireMessage;
 
-/** Follows the messages of one connection to PostgreSQL, and turns its statements into {@link Event}s. */
+/**
+ * Follows the messages of one connection to PostgreSQL, and turns its statements into {@link Event}s.
+ *
+ * <p>Writes, commits and rollbacks come only from the {@link ServerFact}s. The server may commit before it completes
+ * the statement, so the sentences of one output are collected, and then told in a reader's order.
+ */
 final class Transcript {
-    private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "COPY");
-    /** A column's description has a table, a number, a type, a size, a modifier and a format. */
-    private static final int BYTES_BEFORE_TYPE = 6;
-    private static final int BYTES_AFTER_TYPE = 8;
+    /** These statements need no sentence of their own. */
+    private static final Set<String> CONTROL = Set.of("BEGIN", "START", "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE");
 
+    final Calls calls = new Calls();
     /** Null if no story tells of this connection. */
     private final Instance client;
-    private final Map<String, Execution.Prepared> statements = new HashMap<>();
-    private final Map<String, Execution> portals = new HashMap<>();
-    /** The calls without a complete response, the oldest first. */
-    private final Deque<Call> calls = new ArrayDeque<>();
-    private Call unfinished = new Call();
-    /** The first statement of the application in the messages since the last call, or null. */
-    private String work;
-    /** Null outside a transaction. */
-    private Transaction transaction;
+    private final List<Sentence> untold = new ArrayList<>();
+    /** The transactions that have ended during the running statement. */
+    private final List<Transaction> ended = new ArrayList<>();
+    private Transaction transaction = new Transaction();
+    /** A transaction that an error has aborted, until the client ends it, too. Otherwise null. */
+    private Transaction failed;
+    /** 0 unless the running statement has had to wait. */
+    private long waitsSinceMs;
+    private boolean hasClientLeft;
 
-    /** The messages up to a Sync, or one simple query, which may hold several statements. */
-    private static final class Call {
-        final Deque<Execution> executions = new ArrayDeque<>();
-        boolean isSimple;
-        /** 0 unless the call has had to wait. */
-        long waitsSinceMs;
-    }
-
-    private static final class Transaction {
-        final List<String> texts = new ArrayList<>();
-        int writes;
-        boolean hasRows;
-        /** The error that has aborted it, or null. */
-        String error;
-    }
+    /** The verb comes before the client's name. */
+    private record Sentence(Event.Sql fact, String verb, String rest) { }
 
     Transcript(Instance client) {
         this.client = client;
     }
 
-    boolean isIdle() {
-        return calls.isEmpty();
-    }
-
-    /** The server answers all statements of a call at once, so any of them may be the one that runs. */
-    Stream<String> unansweredStatements() {
-        return oldestCall().executions.stream().map(Execution::sql).filter(sql -> !sql.equals("BEGIN"));
-    }
-
-    String takeWorkOfCall() {
-        String taken = work;
-        work = null;
-        return taken;
-    }
-
-    void onRequest(WireMessage message) {
-        ByteBuffer body = ByteBuffer.wrap(message.body());
-        try {
-            switch (message.type()) {
-                case 'P' -> statements.put(WireMessage.text(body), prepare(body));
-                case 'B' -> portals.put(WireMessage.text(body), bind(body));
-                case 'E' -> Optional.ofNullable(portals.get(WireMessage.text(body))).ifPresent(this::execute);
-                case 'Q' -> {
-                    var prepared = new Execution.Prepared(WireMessage.text(body), List.of());
-                    execute(new Execution(prepared, List.of(), List.of()));
-                    unfinished.isSimple = true;
-                    endCall();
-                }
-                // A function call is complete without a Sync.
-                case 'S', 'F' -> endCall();
-                default -> { }
-            }
-        } catch (BufferUnderflowException e) {
-            // The server answers a malformed message with an error of its own.
-            return;
+    void onAnswers(List<WireMessage> messages) {
+        messages.forEach(this::onAnswer);
+        addEnds();
+        for (Sentence sentence : client == null ? List.<Sentence>of() : untold) {
+            Run.current().tell(client, sentence.fact, sentence.verb + " " + client.machine() + sentence.rest);
         }
-    }
-
-    void onAnswer(WireMessage message) {
-        ByteBuffer body = ByteBuffer.wrap(message.body());
-        Execution running = running();
-        if (message.type() == WireMessage.READY) {
-            calls.poll();
-        } else if (message.type() == WireMessage.ERROR) {
-            onError(running, message.errorInWords());
-        } else if (running != null) {
-            switch (message.type()) {
-                case 'T' -> running.prepared.columnTypes = columnTypes(body);
-                case 'D' -> running.addRow(WireValues.values(body, running.formats, running.prepared.columnTypes));
-                case 'C' -> onCompletion(running, WireMessage.text(body));
-                // An empty statement, or a portal that has given as many rows as the client has asked for.
-                case 'I', 's' -> dropRunning();
-                default -> { }
-            }
-        }
+        untold.clear();
     }
 
     /** The server has done all that it can for the last call. */
     void tellIfWaiting(List<Transcript> all) {
-        Execution running = running();
-        if (running == null || calls.isEmpty() || calls.peek().waitsSinceMs != 0) {
+        Execution running = calls.running();
+        if (running == null || calls.isIdle() || waitsSinceMs != 0 || running.isCopying) {
             return;
         }
-        calls.peek().waitsSinceMs = System.currentTimeMillis();
-        String others = all.stream().filter(it -> it != this && it.client != null && it.transaction != null)
+        waitsSinceMs = System.currentTimeMillis();
+        String others = all.stream().filter(it -> it != this && it.client != null && it.transaction.statements > 0)
             .map(it -> it.client.machine()).distinct().collect(Collectors.joining(" and "));
-        tell(Event.Sql.Kind.WAIT, running, "lets " + machine() + " wait in: " + running.sql()
-            + (others.isEmpty() ? "" : "; another transaction is open for " + others));
+        add(Kind.WAIT, running, transaction, "lets",
+            " wait in: " + running.sql() + (others.isEmpty() ? "" : "; another transaction is open for " + others));
+        onAnswers(List.of());
     }
 
-    void onClose() {
-        endTransaction(Event.Sql.Kind.ROLLBACK, "rolls back for " + machine(), ", because the connection has ended");
+    /** The server goes on until it notices that, and may still commit. */
+    void onClientLeft() {
+        hasClientLeft = true;
     }
 
-    private static Execution.Prepared prepare(ByteBuffer body) {
-        String sql = WireMessage.text(body);
-        List<Integer> types = new ArrayList<>();
-        for (int left = Short.toUnsignedInt(body.getShort()); left > 0; left--) {
-            types.add(body.getInt());
-        }
-        return new Execution.Prepared(sql, types);
-    }
-
-    private Execution bind(ByteBuffer body) {
-        var prepared = statements.getOrDefault(WireMessage.text(body), new Execution.Prepared("", List.of()));
-        List<String> parameters = WireValues.values(body, WireValues.formats(body), prepared.parameterTypes);
-        return new Execution(prepared, parameters, WireValues.formats(body));
-    }
-
-    private void execute(Execution execution) {
-        unfinished.executions.add(execution);
-        work = work == null && execution.isWork() ? execution.sql() : work;
-    }
-
-    private void endCall() {
-        calls.add(unfinished);
-        unfinished = new Call();
-    }
-
-    private static List<Integer> columnTypes(ByteBuffer body) {
-        List<Integer> types = new ArrayList<>();
-        for (int left = body.getShort(); left > 0; left--) {
-            WireMessage.text(body);
-            types.add(body.position(body.position() + BYTES_BEFORE_TYPE).getInt());
-            body.position(body.position() + BYTES_AFTER_TYPE);
-        }
-        return types;
-    }
-
-    /** A client can also ask for responses before its Sync. */
-    private Call oldestCall() {
-        return calls.isEmpty() ? unfinished : calls.peek();
-    }
-
-    private Execution running() {
-        return oldestCall().executions.peek();
-    }
-
-    private void dropRunning() {
-        if (!oldestCall().isSimple) {
-            oldestCall().executions.poll();
+    private void onAnswer(WireMessage message) {
+        ByteBuffer body = ByteBuffer.wrap(message.body());
+        Execution running = calls.running();
+        if (message.type() == WireMessage.FACT) {
+            onFact(ServerFact.of(message), running);
+        } else if (message.type() == WireMessage.READY) {
+            addEnds();
+            calls.completeCall();
+            failed = body.get() == 'E' ? failed : null;
+        } else if (message.type() == WireMessage.ERROR) {
+            onError(running, message.errorInWords());
+        } else if (running != null) {
+            switch (message.type()) {
+                case 'T' -> running.prepared.columnTypes = WireValues.columnTypes(body);
+                case 'D' -> running.addRow(WireValues.values(body, running.formats, running.prepared.columnTypes));
+                case 'G', 'W' -> running.isCopying = true;
+                case 'd' -> running.copied.add(message.body());
+                case 'C' -> onCompletion(running, WireMessage.text(body));
+                // A portal has given as many rows as the client has asked for.
+                case 's' -> onCompletion(running, "");
+                case 'I' -> calls.completeStatement();
+                default -> { }
+            }
         }
     }
 
-    /** The tag is a command, and for some commands a number of rows. */
+    private void onFact(ServerFact fact, Execution running) {
+        switch (fact.kind()) {
+            case WRITES -> transaction.writes.add(new Transaction.Write(running, fact.rows()));
+            case HAS_ID -> transaction.hasId = true;
+            case BEGINS_PART -> transaction.beginPart();
+            case KEEPS_PART -> transaction.keepPart();
+            case UNDOES_PART -> onUndone(transaction.undoPart(), running);
+            case COMMITS, ABORTS, PREPARES -> {
+                transaction.end = fact.kind();
+                failed = fact.kind() == ServerFact.Kind.ABORTS && transaction.error != null ? transaction : null;
+                ended.add(transaction);
+                transaction = new Transaction();
+            }
+            default -> { }
+        }
+    }
+
+    /** No sentence has told the writes of the running statement yet. */
+    private void onUndone(List<Transaction.Write> undone, Execution running) {
+        List<Transaction.Write> told = undone.stream().filter(it -> it.statement() != null
+            && it.statement() != running && it.statement().isTold).toList();
+        if (!told.isEmpty()) {
+            List<String> texts = told.stream().map(Transaction.Write::statement).distinct()
+                .flatMap(statement -> statement.texts().stream()).toList();
+            String written = Writes.inWords(told.stream().map(Transaction.Write::rows).toList());
+            untold.add(new Sentence(new Event.Sql(Kind.UNDO, "", texts, transaction), "undoes for",
+                " the part of a transaction that " + written));
+        }
+    }
+
+    /** The tag is a command, and for some commands a number of rows. It is empty for a portal that has more rows. */
     private void onCompletion(Execution running, String tag) {
         String command = tag.split(" ")[0];
-        boolean endsPart = running.sql().matches("(?i)rollback (\\w+ )?to .*");
-        if (command.equals("BEGIN") || command.equals("START")) {
-            transaction = transaction == null ? new Transaction() : transaction;
-        } else if (command.equals("COMMIT")) {
-            endTransaction(Event.Sql.Kind.COMMIT, "commits for " + machine(), "");
-        } else if (command.equals("ROLLBACK") && !endsPart) {
-            boolean wasAskedToCommit = running.isWork() && transaction != null;
-            endTransaction(Event.Sql.Kind.ROLLBACK, "rolls back for " + machine(), !wasAskedToCommit ? ""
-                : " in place of a commit, because it has had " + transaction.error);
-        } else if (endsPart && transaction != null) {
-            transaction.error = null;
-            tell(Event.Sql.Kind.OTHER, running, "runs for " + machine() + ": " + running.sql());
-        } else if (!command.equals("SAVEPOINT") && !command.equals("RELEASE")) {
-            onStatement(running, command, tag.replaceAll(".*\\D", ""));
+        if (failed != null && command.equals("ROLLBACK") && running.isWork()) {
+            untold.add(new Sentence(new Event.Sql(Kind.ROLLBACK, "", failed.texts, failed), "rolls back for",
+                " in place of a commit, because it has had " + failed.error));
+        } else if (!CONTROL.contains(command) || tag.endsWith(" PREPARED")) {
+            addStatement(running, tag);
         }
-        dropRunning();
+        if (command.equals("ROLLBACK")) {
+            failed = null;
+            transaction.error = null;
+        }
+        waitsSinceMs = 0;
+        addEnds();
+        calls.completeStatement();
     }
 
-    private void onStatement(Execution running, String command, String count) {
-        boolean isWrite = WRITES.contains(command);
-        Event.Sql.Kind kind = isWrite ? Event.Sql.Kind.WRITE
-            : running.rowCount() > 0 ? Event.Sql.Kind.READ : Event.Sql.Kind.OTHER;
-        String verb = isWrite && transaction == null ? "runs and commits for " : "runs for ";
-        String result = count.isEmpty() ? "" : " → " + running.resultInWords(Long.parseLong(count));
-        tell(kind, running, verb + machine() + afterWait() + ": " + running.sql() + result);
-        if (transaction != null) {
-            transaction.texts.addAll(running.texts());
-            transaction.writes += isWrite ? 1 : 0;
-            transaction.hasRows |= kind != Event.Sql.Kind.OTHER;
+    private void addStatement(Execution running, String tag) {
+        // The last statement of a simple query commits before its completion. A procedure may go on after a commit.
+        Transaction own = ended.isEmpty() || !transaction.rowsOf(running).isEmpty() ? transaction : ended.getLast();
+        List<ServerFact.Rows> written = running.isTold ? List.of() : own.rowsOf(running);
+        if (tag.isEmpty() && written.isEmpty()) {
+            return;
         }
+        Kind kind = !written.isEmpty() ? Kind.WRITE : running.rowCount() > 0 ? Kind.READ : Kind.OTHER;
+        String count = tag.replaceAll(".*\\D", "");
+        String result = count.isEmpty() ? "" : " → " + running.resultInWords(Long.parseLong(count));
+        boolean isSaid = written.isEmpty() || Writes.areObvious(written, tag, running.table());
+        add(kind, running, own, "runs for",
+            afterWait() + ": " + running.sql() + result + (isSaid ? "" : "; that " + Writes.inWords(written)));
+        running.isTold = true;
+        own.statements++;
+        own.texts.addAll(running.texts());
+        own.hasRows |= kind != Kind.OTHER;
     }
 
     /** A constraint can also fail at the end of a call, and the server can end a session at any time. */
     private void onError(Execution running, String error) {
-        if (running == null) {
-            tell(new Event.Sql(Event.Sql.Kind.ERROR, "", List.of(error), transaction),
-                "answers " + machine() + " with " + error);
-        } else {
-            tell(Event.Sql.Kind.ERROR, running,
-                "refuses for " + machine() + afterWait() + ": " + running.sql() + " → " + error);
-        }
-        if (transaction != null) {
-            transaction.error = transaction.error == null ? error : transaction.error;
-            transaction.texts.addAll(running == null ? List.of() : running.texts());
-            if (running != null && running.sql().matches("(?i)commit\\b.*")) {
-                endTransaction(Event.Sql.Kind.ROLLBACK, "rolls back for " + machine(), ", because its commit fails");
-            }
-        }
-        oldestCall().executions.clear();
+        addEnds();
+        Transaction own = failed == null ? transaction : failed;
+        List<Execution> skipped = calls.skipRest();
+        List<String> texts = running == null ? List.of(error)
+            : Stream.concat(Stream.of(running), skipped.stream()).flatMap(it -> it.texts().stream()).toList();
+        String ofSkipped = skipped.isEmpty() ? "" : skipped.size() == 1
+            ? "; it skips the last statement of the call, " + skipped.getFirst().sql()
+            : "; it skips the " + skipped.size() + " later statements of the call, up to " + skipped.getLast().sql();
+        Event.Sql fact = new Event.Sql(Kind.ERROR, running == null ? "" : running.table(), texts, own);
+        untold.add(running == null ? new Sentence(fact, "answers", " with " + error)
+            : new Sentence(fact, "refuses for", afterWait() + ": " + running.sql() + " → " + error + ofSkipped));
+        own.error = own.error == null ? error : own.error;
+        own.texts.addAll(texts);
     }
 
-    private void endTransaction(Event.Sql.Kind kind, String action, String reason) {
-        if (transaction != null && (transaction.hasRows || transaction.error != null)) {
-            int writes = transaction.writes;
-            String size = writes == 0 ? "no write" : writes == 1 ? "1 write" : writes + " writes";
-            tell(new Event.Sql(kind, "", transaction.texts, transaction),
-                action + " a transaction with " + size + reason);
+    private void addEnds() {
+        for (Transaction own : ended) {
+            addUnfinished(own);
+            boolean commits = own.end == ServerFact.Kind.COMMITS;
+            boolean isAlone = own.statements == 1 && !untold.isEmpty() && untold.getLast().fact.transaction() == own;
+            Sentence last = isAlone ? untold.getLast() : null;
+            boolean isAllTold = own.writes.stream().allMatch(it -> it.statement() != null && it.statement().isTold);
+            if (commits && isAlone && isAllTold && last.verb.equals("runs for")) {
+                Event.Sql alone = new Event.Sql(last.fact.kind(), last.fact.table(), last.fact.texts(), null);
+                String verb = alone.kind() == Kind.WRITE ? "runs and commits for" : last.verb;
+                untold.set(untold.size() - 1, new Sentence(alone, verb, last.rest));
+            } else if (own.hasRows || !own.writes.isEmpty()) {
+                untold.add(endOf(own));
+            }
         }
-        transaction = null;
+        ended.clear();
+    }
+
+    /** A procedure can commit its writes, and then wait or fail. */
+    private void addUnfinished(Transaction own) {
+        Execution running = calls.running();
+        List<ServerFact.Rows> written = running == null ? List.of() : own.rowsOf(running);
+        if (own.end == ServerFact.Kind.COMMITS && !written.isEmpty() && !own.texts.containsAll(running.texts())) {
+            add(Kind.WRITE, running, own, "runs for", " a part of: " + running.sql());
+            own.texts.addAll(running.texts());
+        }
+    }
+
+    private Sentence endOf(Transaction own) {
+        String reason = own.error != null ? ", because of that error"
+            : hasClientLeft ? ", because the connection has ended" : "";
+        return switch (own.end) {
+            case COMMITS -> new Sentence(new Event.Sql(Kind.COMMIT, "", own.texts, own), "commits for",
+                " " + own.inWords() + (hasClientLeft ? ", although the connection has ended" : ""));
+            case PREPARES -> new Sentence(new Event.Sql(Kind.OTHER, "", own.texts, own), "prepares for",
+                " " + own.inWords());
+            default -> new Sentence(new Event.Sql(Kind.ROLLBACK, "", own.texts, own), "rolls back for",
+                " " + own.inWords() + reason);
+        };
     }
 
     private String afterWait() {
-        long since = oldestCall().waitsSinceMs;
-        oldestCall().waitsSinceMs = 0;
+        long since = waitsSinceMs;
+        waitsSinceMs = 0;
         return since == 0 ? "" : ", after a wait of " + (System.currentTimeMillis() - since) + " ms";
     }
 
-    private String machine() {
-        return client == null ? "" : client.machine();
-    }
-
-    private void tell(Event.Sql.Kind kind, Execution running, String sentence) {
-        tell(new Event.Sql(kind, running.table(), running.texts(), transaction), sentence);
-    }
-
-    private void tell(Event.Sql fact, String sentence) {
-        if (client != null) {
-            Run.current().tell(client, fact, sentence);
-        }
+    private void add(Kind kind, Execution running, Transaction own, String verb, String rest) {
+        untold.add(new Sentence(new Event.Sql(kind, running.table(), running.texts(), own), verb, rest));
     }
 }

@@ -1,29 +1,20 @@
 package kraftbed.application;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
+import kraftbed.postgres.WireMessage;
 
 /** The parameters and the columns of PostgreSQL's protocol, as texts. */
 final class WireValues {
-    private static final int BINARY = 1;
+    static final int BINARY = 1;
     private static final int LETTERS_MAX = 32;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
-    /** The ids of types in the catalog {@code pg_type}. */
-    private static final int BOOL = 16;
-    private static final int INT8 = 20;
-    private static final int INT2 = 21;
-    private static final int INT4 = 23;
-    private static final int FLOAT4 = 700;
-    private static final int FLOAT8 = 701;
-    private static final int NUMERIC = 1700;
-    private static final int UUID_TYPE = 2950;
-    private static final int DECIMALS_OF_DIGIT = 4;
+    /** A column's description has a table, a number, a type, a size, a modifier and a format. */
+    private static final int BYTES_BEFORE_TYPE = 6;
+    private static final int BYTES_AFTER_TYPE = 8;
 
     private WireValues() { }
 
@@ -36,53 +27,46 @@ final class WireValues {
         return formats;
     }
 
+    /** Reads the description of a row. */
+    static List<Integer> columnTypes(ByteBuffer from) {
+        List<Integer> types = new ArrayList<>();
+        for (int left = from.getShort(); left > 0; left--) {
+            WireMessage.text(from);
+            types.add(from.position(from.position() + BYTES_BEFORE_TYPE).getInt());
+            from.position(from.position() + BYTES_AFTER_TYPE);
+        }
+        return types;
+    }
+
     /** Reads a count, and so many values. A single format holds for all values. The text of NULL is null. */
     static List<String> values(ByteBuffer from, List<Integer> formats, List<Integer> types) {
         List<String> values = new ArrayList<>();
         for (int count = Short.toUnsignedInt(from.getShort()), i = 0; i < count; i++) {
-            int length = from.getInt();
-            byte[] bytes = new byte[Math.clamp(length, 0, from.remaining())];
-            from.get(bytes);
+            byte[] bytes = bytes(from);
             boolean isBinary = !formats.isEmpty() && formats.get(Math.min(i, formats.size() - 1)) == BINARY;
-            values.add(length < 0 ? null : isBinary ? ofBinary(bytes, i < types.size() ? types.get(i) : 0)
+            values.add(bytes == null ? null : isBinary ? BinaryValues.textOf(bytes, i < types.size() ? types.get(i) : 0)
                 : new String(bytes, StandardCharsets.UTF_8));
         }
         return values;
     }
 
-    /** As a literal of SQL. A long text is cut. */
+    /** Reads a length, and so many bytes. Returns null for NULL. */
+    static byte[] bytes(ByteBuffer from) {
+        int length = from.getInt();
+        byte[] bytes = new byte[Math.clamp(length, 0, from.remaining())];
+        from.get(bytes);
+        return length < 0 ? null : bytes;
+    }
+
+    /** As a literal of SQL. A long text is cut, and a long array keeps its last element. */
     static String literal(String value) {
         if (value == null || NUMBER.matcher(value).matches()) {
             return String.valueOf(value);
         }
-        return "'" + (value.length() > LETTERS_MAX + 4 ? value.substring(0, LETTERS_MAX) + "…" : value) + "'";
-    }
-
-    private static String ofBinary(byte[] bytes, int type) {
-        ByteBuffer value = ByteBuffer.wrap(bytes);
-        return switch (type) {
-            case BOOL -> String.valueOf(value.get() != 0);
-            case INT2 -> String.valueOf(value.getShort());
-            case INT4 -> String.valueOf(value.getInt());
-            case INT8 -> String.valueOf(value.getLong());
-            case FLOAT4 -> String.valueOf(value.getFloat());
-            case FLOAT8 -> String.valueOf(value.getDouble());
-            case NUMERIC -> ofNumeric(value);
-            case UUID_TYPE -> new UUID(value.getLong(), value.getLong()).toString();
-            default -> "(" + bytes.length + " bytes)";
-        };
-    }
-
-    /** The digits have the base 10,000, and the weight is the exponent of the first one. */
-    private static String ofNumeric(ByteBuffer value) {
-        int digits = value.getShort();
-        int weight = value.getShort();
-        boolean isNegative = value.getShort() != 0;
-        int scale = value.getShort();
-        BigDecimal sum = BigDecimal.ZERO;
-        for (int i = 0; i < digits; i++) {
-            sum = sum.add(BigDecimal.valueOf(value.getShort()).scaleByPowerOfTen(DECIMALS_OF_DIGIT * (weight - i)));
-        }
-        return (isNegative ? sum.negate() : sum).setScale(scale, RoundingMode.DOWN).toPlainString();
+        String line = value.replaceAll("[\r\n]+", " ");
+        int lastComma = line.lastIndexOf(',');
+        boolean hasShortEnd = line.startsWith("{") && lastComma > Math.max(LETTERS_MAX, line.length() - LETTERS_MAX);
+        String end = hasShortEnd ? line.substring(lastComma) : "";
+        return "'" + (line.length() > LETTERS_MAX + 4 ? line.substring(0, LETTERS_MAX) + "…" + end : line) + "'";
     }
 }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  */
 final class Cluster {
     private static final long POSTMASTER = 0;
+    private static final int SIGINT = 2;
     private static final int SIGCHLD = 17;
     private static final int SIGNAL_BITS = 8;
     private static final long MICROS_PER_MILLI = 1000;
@@ -39,6 +40,16 @@ final class Cluster {
     private final Queue<Long> ended = new ArrayDeque<>();
     private long lastNumber;
     private long nowMicros;
+    private boolean isStopping;
+
+    /** The server has exited by itself. */
+    static final class Exit extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Exit(String message) {
+            super(message);
+        }
+    }
 
     /** The kinds of {@code struct report}. */
     enum Report { WAITS, FORKS, SIGNALS, REAPS }
@@ -79,7 +90,7 @@ final class Cluster {
         } else if (request.action() == Request.Action.SEND && connection != null) {
             connection.send(request.bytes());
         } else if (request.action() == Request.Action.CLOSE && connection != null) {
-            connections.remove(request.number()).close();
+            connection.endInput();
         }
         settle();
         List<Response.Output> outputs = new ArrayList<>();
@@ -88,6 +99,23 @@ final class Cluster {
             connections.remove(output.connection()).close();
         }
         return new Response("", Math.ceilDiv(nextTimer(), MICROS_PER_MILLI), outputs);
+    }
+
+    long nowMs() {
+        return nowMicros / MICROS_PER_MILLI;
+    }
+
+    /** Shuts the server down, so that its next start needs no recovery. */
+    void stop() throws IOException {
+        isStopping = true;
+        signal(POSTMASTER, SIGINT);
+        settle();
+        for (int timers = 0; processes.containsKey(POSTMASTER); timers++) {
+            if (timers == TIMERS_OF_START_MAX) {
+                throw new IOException("it does not finish its shutdown: " + Files.readString(log));
+            }
+            advance(nextTimer());
+        }
     }
 
     /** No process gets a further turn, so none cleans up. The kernel keeps all that they have written. */
@@ -99,6 +127,7 @@ final class Cluster {
             connection.close();
         }
         postmaster.onExit().join();
+        closeListener();
     }
 
     private void open(int number) throws IOException {
@@ -120,7 +149,7 @@ final class Cluster {
     }
 
     private long nextTimer() {
-        return processes.values().stream().mapToLong(process -> process.deadlineMicros).min().orElseThrow();
+        return processes.values().stream().mapToLong(process -> process.deadlineMicros).min().orElse(Long.MAX_VALUE);
     }
 
     /** Runs the processes until all of them wait. */
@@ -165,7 +194,7 @@ final class Cluster {
         }
         processes.remove(process.number).close();
         ended.add(process.number);
-        if (!signal(POSTMASTER, SIGCHLD)) {
+        if (!signal(POSTMASTER, SIGCHLD) && !isStopping) {
             throw endOfPostmaster();
         }
     }
@@ -181,7 +210,7 @@ final class Cluster {
 
     private IOException endOfPostmaster() throws IOException {
         int code = postmaster.onExit().join().exitValue();
-        return new IOException("it has exited with code " + code + ": " + Files.readString(log).strip());
+        return new Exit("it has exited with code " + code + ": " + Files.readString(log).strip());
     }
 
     private void closeListener() {

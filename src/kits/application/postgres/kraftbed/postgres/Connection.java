@@ -16,6 +16,7 @@ final class Connection {
     /** After a smaller read, the socket cannot have been full. */
     private static final int FULL_BYTES_MIN = 4096;
     private static final int OUTPUT_MEBIBYTES_MAX = 64;
+    private static final ByteBuffer END = ByteBuffer.allocate(0);
 
     private final SocketChannel socket;
     private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
@@ -36,6 +37,11 @@ final class Connection {
 
     void send(byte[] bytes) {
         unsent.add(ByteBuffer.wrap(bytes));
+    }
+
+    /** The backend runs what it has got, and then finds the end. Its responses are still read, for the story. */
+    void endInput() {
+        unsent.add(END);
     }
 
     /** Moves bytes in both directions, and wakes the backend if it may have waited for that. */
@@ -68,6 +74,11 @@ final class Connection {
                 if (!unsent.peek().hasRemaining()) {
                     unsent.remove();
                 }
+            }
+            if (unsent.peek() == END) {
+                unsent.clear();
+                socket.shutdownOutput();
+                hasWritten = true;
             }
         } catch (IOException e) {
             // The backend has ended. Its last words are still to be read.

@@ -25,17 +25,20 @@ public final class Controller {
     private static final int PATIENCE_SECONDS = 30;
 
     private final Installation installation;
+    private final Path project;
     private final Map<String, Path> folders = new HashMap<>();
+    private final Map<Path, Template> templates = new HashMap<>();
     private final Map<String, Cluster> running = new HashMap<>();
     private volatile boolean isOverdue;
 
-    private Controller(Installation installation) {
+    private Controller(Installation installation, Path project) {
         this.installation = installation;
+        this.project = project;
     }
 
-    /** The argument is the file of the {@link Installation}. Each response has its length in front. */
+    /** The arguments are the file of the {@link Installation}, and the project. A response begins with its length. */
     public static void main(String[] arguments) throws IOException {
-        Controller controller = new Controller(Installation.read(Path.of(arguments[0])));
+        Controller controller = new Controller(Installation.read(Path.of(arguments[0])), Path.of(arguments[1]));
         DataInputStream requests = new DataInputStream(new BufferedInputStream(System.in));
         ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
         try (OutputStream responses = new FileOutputStream(FileDescriptor.out)) {
@@ -68,7 +71,7 @@ public final class Controller {
 
     private Response carryOut(Request request) throws IOException {
         Request.Action action = request.action();
-        if (List.of(Request.Action.CREATE, Request.Action.RECOVER, Request.Action.KILL).contains(action)
+        if (List.of(Request.Action.CREATE, Request.Action.START, Request.Action.KILL).contains(action)
             && running.remove(request.server()) instanceof Cluster former) {
             former.kill();
         }
@@ -77,9 +80,11 @@ public final class Controller {
         if (action == Request.Action.KILL) {
             return new Response("", Long.MAX_VALUE, List.of());
         } else if (action == Request.Action.CREATE) {
-            installation.createCluster(folder);
-        }
-        if (action == Request.Action.CREATE || action == Request.Action.RECOVER) {
+            Template template = templates.computeIfAbsent(folder,
+                _ -> new Template(installation, project, Path.of("template-" + templates.size())));
+            byte[] result = template.copyTo(folder, request).bytes();
+            return new Response("", Long.MAX_VALUE, List.of(new Response.Output(request.number(), result, true)));
+        } else if (action == Request.Action.START) {
             running.put(request.server(), new Cluster(installation, folder, request.number(), request.nowMs()));
         }
         return running.get(request.server()).answer(request);

@@ -2,12 +2,10 @@ package kraftbed.postgres;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The PostgreSQL of this machine, as kraftbed's {@code src/adapters/build/junit/postgres.rs} has prepared it.
@@ -16,17 +14,16 @@ import java.util.stream.Stream;
  * @param prepared the folder with the shim and an empty cluster
  */
 public record Installation(String build, Path program, Path prepared) {
-    /** The shim changes from root to this user. */
-    private static final int NOBODY = 65534;
+    /** A run has little data. Background work would only cost time. A test can change these settings. */
+    static final String DEFAULTS = String.join("\n", "", "autovacuum=off", "jit=off", "shared_buffers=16MB",
+        "max_connections=100", "max_logical_replication_workers=0", "bgwriter_delay=10s", "wal_writer_delay=10s",
+        "timezone=UTC", "log_timezone=UTC", "log_min_messages=fatal", "temp_file_limit=1GB", "");
     /** The path of the data folder is visible in SQL, and that of a socket must be short. */
     private static final String DATA_FOLDER = "/proc/self/cwd";
-    /** A run has no power losses and little data. Background work would only cost time. */
+    /** The simulation depends on these, and {@code SqlDatabase.setting} refuses them. A run has no power losses. */
     private static final List<String> SETTINGS = List.of("listen_addresses=", "port=5432", "fsync=off",
-        "autovacuum=off", "jit=off", "max_parallel_workers_per_gather=0", "max_parallel_maintenance_workers=0",
-        "max_logical_replication_workers=0", "shared_buffers=16MB", "max_connections=100", "huge_pages=off",
-        "dynamic_shared_memory_type=mmap", "bgwriter_delay=10s", "wal_writer_delay=10s", "timezone=UTC",
-        "log_timezone=UTC", "log_min_messages=fatal", "logging_collector=off", "temp_file_limit=1GB",
-        "update_process_title=off");
+        "max_parallel_workers_per_gather=0", "max_parallel_maintenance_workers=0", "huge_pages=off",
+        "dynamic_shared_memory_type=mmap", "logging_collector=off", "update_process_title=off", "track_counts=on");
     /** From this release on, other processes read the files by default, with waits that the shim does not see. */
     private static final int FIRST_WITH_IO_METHOD = 18;
 
@@ -35,22 +32,12 @@ public record Installation(String build, Path program, Path prepared) {
         return new Installation(lines.get(0), Path.of(lines.get(1)), Path.of(lines.get(2)));
     }
 
-    /** Replaces the folder by a copy of the empty cluster. */
-    void createCluster(Path folder) throws IOException {
-        remove(folder);
-        Path cluster = prepared.resolve("cluster");
-        boolean isRoot = Files.getAttribute(Path.of("."), "unix:uid").equals(0);
-        if (isRoot) {
-            Files.setPosixFilePermissions(Path.of("."), PosixFilePermissions.fromString("rwx--x--x"));
-        }
-        try (Stream<Path> files = Files.walk(cluster)) {
-            for (Path file : files.toList()) {
-                Path copy = Files.copy(file, folder.resolve(cluster.relativize(file)));
-                if (isRoot) {
-                    handOver(copy);
-                }
-            }
-        }
+    Path emptyCluster() {
+        return prepared.resolve("cluster");
+    }
+
+    Path psql() {
+        return program.resolveSibling("psql");
     }
 
     /** Lets the server's user connect to this socket, whose folder no other user can enter. */
@@ -70,21 +57,5 @@ public record Installation(String build, Path program, Path prepared) {
         command.environment().put("LD_PRELOAD", prepared.resolve("shim.so").toString());
         command.environment().put("KRAFTBED_SHIM_SEED", Long.toHexString(seed));
         return command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    }
-
-    private static void handOver(Path file) throws IOException {
-        Files.setAttribute(file, "unix:uid", NOBODY);
-        Files.setAttribute(file, "unix:gid", NOBODY);
-    }
-
-    private static void remove(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> entries = Files.list(path)) {
-                for (Path entry : entries.toList()) {
-                    remove(entry);
-                }
-            }
-        }
-        Files.deleteIfExists(path);
     }
 }

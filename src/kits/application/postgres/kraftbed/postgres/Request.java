@@ -12,14 +12,15 @@ import java.io.IOException;
  */
 public record Request(Action action, String server, long nowMs, int number, byte[] bytes) {
     public enum Action {
-        /** Starts a server with an empty cluster, in place of that of an earlier run. */
+        /** Replaces the cluster of an earlier run. The bytes are a {@link SetUp}, and the output is its result. */
         CREATE,
-        /** Starts the server again, with the files that its kill has left. */
-        RECOVER,
+        /** Starts the server, with the files that its set-up or its kill has left. */
+        START,
         KILL,
         ADVANCE,
         OPEN,
         SEND,
+        /** The client has left. The server's output goes on until the server closes the connection. */
         CLOSE
     }
 

@@ -34,7 +34,7 @@ public final class Adapter {
     public static void main(String[] arguments) throws Exception {
         NativeLibraries.load();
         long timeout = tests().mapToLong(Adapter::timeoutOf).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
-        String version = "with kafka-clients " + AppInfoParser.getVersion() + prepareDatabases();
+        String version = "with kafka-clients " + AppInfoParser.getVersion() + preparePostgres();
         Core core = new Core("application", version).fault("wipe")
             .number("workload_timeout_ms", timeout, timeout);
         Fault.declare(core);
@@ -48,16 +48,14 @@ public final class Adapter {
     }
 
     /** Returns the words for the version of the core. Only a core with PostgreSQL has the class that starts it. */
-    private static String prepareDatabases() throws IOException, ReflectiveOperationException {
-        boolean hasH2 = ClassLoader.getSystemResource("kraftbed/application/SqlServer.class") != null;
-        String words = hasH2 ? " and H2" : "";
+    private static String preparePostgres() throws IOException, ReflectiveOperationException {
         if (System.getProperty("kraftbed.postgres") instanceof String file) {
             Path installation = Path.of("/proc/self/cwd").resolve(file).toRealPath();
             postgresController = (Process) Class.forName("kraftbed.application.PostgresLink")
                 .getDeclaredMethod("startController", Path.class).invoke(null, installation);
-            words += " and " + Files.readAllLines(installation).getFirst();
+            return " and " + Files.readAllLines(installation).getFirst();
         }
-        return words;
+        return "";
     }
 
     /** Calls the test's method. Each process needs its own lambdas and serializers. */

@@ -57,9 +57,8 @@ final class DependencyProcess extends ProgramProcess {
 
     /** Only the core of a test with such a database has its class. */
     private static Testbed.Code serverOf(SqlDatabase database) throws ReflectiveOperationException {
-        String name = database.engine == SqlDatabase.Engine.H2 ? "SqlServer" : "PostgresServer";
-        return (Testbed.Code) Class.forName("kraftbed.application." + name).getDeclaredConstructor(SqlDatabase.class)
-            .newInstance(database);
+        return (Testbed.Code) Class.forName("kraftbed.application.PostgresServer")
+            .getDeclaredConstructor(SqlDatabase.class).newInstance(database);
     }
 
     private static boolean listens(int node) {

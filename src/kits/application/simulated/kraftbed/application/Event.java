@@ -41,7 +41,7 @@ record Event(int number, Instance process, long millis, Fact fact) {
 
     record Assignment(Set<TopicPartition> partitions) implements Fact { }
 
-    /** A dependency has changed a row, or answered a request, with these values. */
+    /** An HTTP service has answered a request with these values. */
     record Served(List<String> texts) implements Fact { }
 
     /**
@@ -50,8 +50,8 @@ record Event(int number, Instance process, long millis, Fact fact) {
      * @param transaction the same object for all its events; null for a statement that commits by itself
      */
     record Sql(Kind kind, String table, List<String> texts, Object transaction) implements Fact {
-        /** A {@code READ} has found rows. */
-        enum Kind { READ, WRITE, OTHER, WAIT, ERROR, COMMIT, ROLLBACK }
+        /** A {@code READ} has found rows. An {@code UNDO} has the texts of the statements whose writes it undoes. */
+        enum Kind { READ, WRITE, OTHER, WAIT, ERROR, UNDO, COMMIT, ROLLBACK }
     }
 
     /** The start, an exception or the exit of a dependency. */

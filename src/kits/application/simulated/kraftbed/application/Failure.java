@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftbed.jvm.classes.Statements;
-import kraftbed.jvm.threads.Unsupported;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
 
@@ -31,10 +30,6 @@ record Failure(String promise, String details, Story story, Throwable thrown) {
 
     /** Ends the run. */
     void report() {
-        if (Run.current().defectOfH2 instanceof String defect) {
-            throw Unsupported.undecided("the run cannot judge the application, because its database H2 has had an "
-                + "internal error; bed.postgres gives the test a real PostgreSQL. The error is " + defect);
-        }
         String hints = Stream.concat(Hosts.hint(), Run.current().hints.stream()).limit(HINTS_MAX).map(it -> ". " + it)
             .collect(Collectors.joining());
         Map<String, Object> fields = new TreeMap<>(Map.of("name", promise, "details",

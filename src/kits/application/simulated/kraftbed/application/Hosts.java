@@ -46,7 +46,7 @@ final class Hosts {
         Set<String> tried = Run.current().unreachable;
         return Stream.ofNullable(tried.isEmpty() ? null : "A connection to " + String.join(" and to ", tried)
             + " has failed: a simulated process cannot reach the real machine or its network. If the application needs "
-            + "that server, add the server to the test by bed.postgres, bed.sqlDatabase, bed.httpService or "
-            + "bed.dependency, and pass the new address to the application");
+            + "that server, add the server to the test by bed.postgres, bed.httpService or bed.dependency, and pass "
+            + "the new address to the application");
     }
 }

@@ -2,6 +2,7 @@ package kraftbed.application;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 final class RecordStory {
     private static final int REPEATS_MAX = 3;
     private static final int RESULTS_MAX = 12;
+    private static final int TRANSACTION_EVENTS_MAX = 5;
     private static final int SURROUNDING_MAX = 6;
     /** The end of a process so soon after a commit may explain a loss. */
     private static final int SOON_MS = 8000;
@@ -39,6 +41,8 @@ final class RecordStory {
             picked.add(result);
             pickNext(result, it -> it.process() == result.process() && it.fact() instanceof Event.TransactionEnd);
         }
+        picked.stream().map(RecordStory::transactionOf).filter(Objects::nonNull).distinct().toList()
+            .forEach(this::pickTransaction);
         for (Event request : List.copyOf(picked)) {
             pickNext(request, it -> isResponse(it, request));
         }
@@ -76,6 +80,19 @@ final class RecordStory {
             default -> false;
         });
         return Stream.concat(picked.stream(), surrounding.limit(SURROUNDING_MAX)).toList();
+    }
+
+    /** A long transaction shows only its first error and its end, which counts all its writes. */
+    private void pickTransaction(Object transaction) {
+        List<Event> own = all.stream().filter(it -> transactionOf(it) == transaction).toList();
+        picked.addAll(own.size() <= TRANSACTION_EVENTS_MAX ? own : List.of());
+        for (Event.Sql.Kind kind : List.of(Event.Sql.Kind.ERROR, Event.Sql.Kind.COMMIT, Event.Sql.Kind.ROLLBACK)) {
+            own.stream().filter(it -> ((Event.Sql) it.fact()).kind() == kind).findFirst().ifPresent(picked::add);
+        }
+    }
+
+    private static Object transactionOf(Event event) {
+        return event.fact() instanceof Event.Sql sql ? sql.transaction() : null;
     }
 
     private boolean livesOn(Instance process) {

@@ -31,8 +31,8 @@ final class Run {
     /** The addresses outside the simulation that a process has tried. */
     final Set<String> unreachable = new TreeSet<>();
     final Map<String, SimulatedDatabase.Content> databases = new HashMap<>();
-    /** The hosts whose PostgreSQL has had its first start. */
-    final Set<String> createdClusters = new HashSet<>();
+    /** The hosts whose PostgreSQL is set up. */
+    final Map<String, Roles> clusters = new HashMap<>();
     /** The share groups that are configured, and the topics that each has fetched. */
     final Set<String> shareGroups = new TreeSet<>();
     final Map<String, Set<String>> sharedTopics = new HashMap<>();
@@ -40,11 +40,12 @@ final class Run {
     final Set<TopicPartition> fetched = new HashSet<>();
     /** Sentences for a failure, about causes outside the application that this run has met. */
     final Set<String> hints = new LinkedHashSet<>();
-    /** The first internal error of H2, or null. */
-    String defectOfH2;
     Phase phase = Phase.CREATING_TOPICS;
 
     enum Phase { CREATING_TOPICS, STARTING, FAULTS, CHECKING }
+
+    /** The origin of the roles that a PostgreSQL has beside its superuser. */
+    enum Roles { NONE, OF_APPLICATION, OF_TEST }
 
     static Run current() {
         return Node.current().shared(Run.class, Run::new);

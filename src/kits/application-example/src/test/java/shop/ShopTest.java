@@ -21,7 +21,7 @@ class ShopTest {
 
     @KraftbedTest(seeds = 10)
     void eachOrderIsPaidOnce(Testbed bed) {
-        var database = bed.sqlDatabase("shop").setUpFrom("schema.sql");
+        var database = bed.postgres("shop").setUpFrom("schema.sql");
         bed.application(Payments.class).env("BROKERS", bed.bootstrapServers()).env("JDBC_URL", database.url());
         var orders = bed.topic("orders", 3).input(n -> "customer " + n % 7, n -> "order " + n);
         bed.exactlyOnce(orders, database.query("select order_id from payments"));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,19 +27,19 @@ class DescriptionTest {
     @Test
     void eachDependencyNeedsAHostNameOfItsOwn() {
         assertEquals("http://price-list", bed.httpService("Price list", request -> null).url());
-        assertRefused("\"price_list\" twice", () -> bed.sqlDatabase("price_list"));
-        assertRefused("expected a host name", () -> bed.sqlDatabase("localhost"));
+        assertRefused("\"price_list\" twice", () -> bed.postgres("price_list"));
+        assertRefused("expected a host name", () -> bed.postgres("localhost"));
         assertRefused("expected 0 to 1", () -> bed.application("Shop", () -> { }).host(2));
     }
 
     @Test
     void aQueryOutsideTheSimulationIsRefused() {
-        assertRefused("expected that query in afterFaults", () -> bed.sqlDatabase("shop").rows("select 1"));
+        assertRefused("expected that query in afterFaults", () -> bed.postgres("shop").rows("select 1"));
     }
 
     @Test
     void onlyAnApplicationWithoutADurableDiskIsWiped() {
-        bed.sqlDatabase("shop");
+        bed.postgres("shop");
         bed.application("Kept", () -> { }).durableDisk();
         assertFalse(Scenario.of(bed, "core").contains("wipe"));
         bed.application("Lost", () -> { });
@@ -48,11 +47,10 @@ class DescriptionTest {
     }
 
     @Test
-    void aScriptIsReadInEachUsualEncoding() {
-        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            assertEquals("'é'", SqlDatabase.textOf("\uFEFF'é'".getBytes(Charset.forName(encoding))));
-        }
-        assertEquals("'é'", SqlDatabase.textOf("'é'".getBytes(StandardCharsets.ISO_8859_1)));
+    void aSettingThatTheSimulationNeedsIsRefused() {
+        SqlDatabase database = bed.postgres("shop");
+        assertRefused("found the setting \"Port\"", () -> database.setting("Port", "5433"));
+        assertRefused("expected one line", () -> database.setting("timezone", "UTC'\nport = '1"));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package kraftbed.application;
+package kraftbed.postgres;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,17 +14,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A message of PostgreSQL's protocol 3: a letter for its type, a length that counts itself, and a body. */
-record WireMessage(char type, byte[] body) {
-    static final char READY = 'Z';
-    static final char ERROR = 'E';
+public record WireMessage(char type, byte[] body) {
+    public static final char READY = 'Z';
+    public static final char ERROR = 'E';
+    /** See {@link ServerFact}. */
+    public static final char FACT = '#';
     private static final int PROTOCOL_3 = 3 << 16;
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
 
-    /** Cuts the server's bytes into messages. */
-    static final class Splitter {
+    /** Cuts bytes into messages. */
+    public static final class Splitter {
         private byte[] rest = {};
 
-        List<WireMessage> add(byte[] bytes) {
+        public List<WireMessage> add(byte[] bytes) {
             ByteBuffer all = ByteBuffer.allocate(rest.length + bytes.length).put(rest).put(bytes).flip();
             List<WireMessage> messages = new ArrayList<>();
             while (all.remaining() >= HEAD_BYTES && all.remaining() > all.getInt(all.position() + 1)) {
@@ -39,7 +41,7 @@ record WireMessage(char type, byte[] body) {
     }
 
     /** Reads a length, and the bytes behind it. */
-    static byte[] readBody(DataInputStream from) throws IOException {
+    public static byte[] readBody(DataInputStream from) throws IOException {
         int length = from.readInt() - Integer.BYTES;
         byte[] body = from.readNBytes(Math.max(0, length));
         if (body.length != length) {
@@ -48,12 +50,12 @@ record WireMessage(char type, byte[] body) {
         return body;
     }
 
-    static byte[] withLength(byte[] body) {
+    public static byte[] withLength(byte[] body) {
         return ByteBuffer.allocate(Integer.BYTES + body.length).putInt(Integer.BYTES + body.length).put(body).array();
     }
 
     /** As in PostgreSQL, the default for the database is the name of the user. */
-    static Map<String, String> parametersOfStartup(byte[] body) {
+    public static Map<String, String> parametersOfStartup(byte[] body) {
         ByteBuffer rest = ByteBuffer.wrap(body).position(Math.min(body.length, Integer.BYTES));
         Map<String, String> parameters = new TreeMap<>();
         for (String name = text(rest); !name.isEmpty(); name = text(rest)) {
@@ -63,10 +65,10 @@ record WireMessage(char type, byte[] body) {
         return parameters;
     }
 
-    /** The first message of a session of the superuser. */
-    static byte[] startup(Map<String, String> parameters) {
+    /** The first message of a session of this role. */
+    public static byte[] startup(Map<String, String> parameters, String role) {
         Map<String, String> all = new TreeMap<>(parameters);
-        all.put("user", "postgres");
+        all.put("user", role);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(PROTOCOL_3).array());
         all.forEach((name, value) -> body.writeBytes((name + '\0' + value + '\0').getBytes(StandardCharsets.UTF_8)));
@@ -74,12 +76,8 @@ record WireMessage(char type, byte[] body) {
         return withLength(body.toByteArray());
     }
 
-    static byte[] query(String sql) {
-        return new WireMessage('Q', (sql + '\0').getBytes(StandardCharsets.UTF_8)).bytes();
-    }
-
     /** Reads a text up to its zero byte. */
-    static String text(ByteBuffer from) {
+    public static String text(ByteBuffer from) {
         int begin = from.position();
         int length = 0;
         while (from.hasRemaining() && from.get() != 0) {
@@ -88,27 +86,20 @@ record WireMessage(char type, byte[] body) {
         return new String(from.array(), begin, length, StandardCharsets.UTF_8);
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return ByteBuffer.allocate(HEAD_BYTES + body.length).put((byte) type).put(withLength(body)).array();
     }
 
     /** The SQLSTATE of an error, its message, and its detail. */
-    String errorInWords() {
+    public String errorInWords() {
         Map<Character, String> fields = fieldsOfError();
         String detail = fields.containsKey('D') ? ": " + fields.get('D') : "";
         return ("error " + fields.get('C') + ", " + fields.get('M') + detail).replaceAll("\\s+", " ");
     }
 
-    /** The line of this script at which an error points; empty for an error without a position. */
-    String placeOfErrorIn(String script) {
-        String position = fieldsOfError().get('P');
-        if (position == null) {
-            return "";
-        }
-        long charactersBefore = Long.parseLong(position) - 1;
-        long linesBefore = script.codePoints().limit(charactersBefore).filter(it -> it == '\n').count();
-        String line = script.split("\n", -1)[(int) linesBefore].strip();
-        return String.format(", in line %d: %.200s", linesBefore + 1, line);
+    /** The message of an error alone. */
+    public String errorMessage() {
+        return fieldsOfError().getOrDefault('M', "");
     }
 
     private Map<Character, String> fieldsOfError() {
