@@ -47,7 +47,7 @@ class BatchesTest {
         describe(bed, (connection, values) -> {
             try (Connection other = DriverManager.getConnection(connection.getMetaData().getURL())) {
                 other.setAutoCommit(false);
-                other.createStatement().execute("lock table stored");
+                other.createStatement().execute("lock table stored in share mode");
                 connection.setAutoCommit(false);
                 ignoreDuplicates(connection, values, 0);
             }

@@ -59,7 +59,9 @@ class TrueStoryTest {
                     stored.add(rows.getString(1));
                 }
                 assertTrue(stored.size() > CALLS / 10, "the calls have stored rows");
-                assertEquals(stored, calledCommitted());
+                Set<String> told = calledCommitted();
+                assertEquals(List.of(), told.stream().filter(it -> !stored.contains(it)).toList(), "only told");
+                assertEquals(List.of(), stored.stream().filter(it -> !told.contains(it)).toList(), "only stored");
             }
         });
     }

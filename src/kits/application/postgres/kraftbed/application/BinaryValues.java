@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Values in PostgreSQL's binary format, as texts. */
 final class BinaryValues {
@@ -35,6 +37,7 @@ final class BinaryValues {
     /** The arrays of these types, and of bytea, the texts and json. */
     private static final Set<Integer> ARRAYS = Set.of(199, 1000, 1001, 1005, 1007, 1009, 1014, 1015, 1016, 1021, 1022,
         1028, 1115, 1182, 1183, 1185, 1231, 2951, 3807);
+    private static final Pattern HEX_BYTES = Pattern.compile("\\\\x((?:\\p{XDigit}{2})++)");
     private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
     private static final int DECIMALS_OF_DIGIT = 4;
     private static final int NEGATIVE = 0x4000;
@@ -50,6 +53,12 @@ final class BinaryValues {
         } catch (BufferUnderflowException | DateTimeException | ArithmeticException e) {
             return ofBytes(bytes);
         }
+    }
+
+    /** The text format has bytea in hexadecimal digits, which would hide the id of a record. */
+    static String withBytesAsText(String text) {
+        return !text.contains("\\x") ? text : HEX_BYTES.matcher(text)
+            .replaceAll(found -> Matcher.quoteReplacement(ofBytes(HexFormat.of().parseHex(found.group(1)))));
     }
 
     private static String ofType(byte[] bytes, int type) {

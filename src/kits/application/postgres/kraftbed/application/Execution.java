@@ -83,7 +83,8 @@ final class Execution {
     List<String> texts() {
         Stream<String> values = Stream.concat(parameters.stream(), shownRows().stream().flatMap(List::stream));
         String withoutPlaceholders = PARAMETER.matcher(prepared.sql).replaceAll("?");
-        return Stream.concat(Stream.of(withoutPlaceholders), values.filter(Objects::nonNull)).toList();
+        return Stream.concat(Stream.of(withoutPlaceholders), values.filter(Objects::nonNull))
+            .map(BinaryValues::withBytesAsText).toList();
     }
 
     /** The statement, with each parameter in its place. */

@@ -15,6 +15,7 @@ class WireValuesTest {
             + "0000000161" + "ffffffff"));
         assertEquals("ab", textOf(17, "6162"));
         assertEquals("\\x00ff", textOf(17, "00ff"));
+        assertEquals("('ab')", BinaryValues.withBytesAsText("('\\x6162')"));
         assertEquals("{}", textOf(3802, "017b7d"));
         assertEquals("2000-01-02", textOf(1082, "00000001"));
         assertEquals("2000-01-01T00:00:01Z", textOf(1184, "00000000000f4240"));
