@@ -25,6 +25,7 @@ mod disks;
 mod embed;
 mod exports;
 mod faults;
+mod figures;
 mod findings;
 #[path = "../support/folder.rs"]
 mod folder;
