@@ -60,6 +60,20 @@ fn the_help_of_a_command_stays_that_of_its_flag() {
 }
 
 #[test]
+fn a_search_puts_the_section_that_answers_a_question_first() {
+    let desk = Desk::new("manual/first");
+    for (question, section) in [
+        ("How do I check a Jepsen history?", "histories#check-jepsens-files"),
+        ("How do I limit the bandwidth of a link?", "scenarios-reference#bandwidth"),
+        ("How do I recover from a corrupted segment?", "operations#damaged-files"),
+        ("Which files does a run write?", "results-reference#files-of-a-run"),
+    ] {
+        let answer = desk.call(&["help", "--search", question]);
+        assert!(answer.printed.starts_with(&format!("kraftbed help {section}\n")), "{question}:\n{}", answer.printed);
+    }
+}
+
+#[test]
 fn a_search_puts_the_section_with_the_answer_among_its_first_results() {
     let desk = Desk::new("manual/search");
     for (question, section) in [

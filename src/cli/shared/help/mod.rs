@@ -4,6 +4,8 @@
 
 mod command;
 mod page;
+mod ranking;
 mod search;
+mod words;
 
 pub(crate) use command::{Request, run};
