@@ -1,4 +1,6 @@
 //! The tables and counts of findings, the tickets' lines on releases and advice, and the rows of `Finding.java`.
+//!
+//! A finding has one short row, because `kraftbed list findings NAME` prints its whole record.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,7 +20,7 @@ fn the_page_of_findings_has_the_records() {
     let mut page = Page::read("src/cores/kafka/FINDINGS.md");
     page.set_block("counts", &counts(&records));
     for group in ["ticket", "backport"] {
-        let heads = ["defect", "harm", "conditions", "releases", "advice", "shown on real servers", "seen first by"];
+        let heads = ["defect", "harm", "releases", "seen first by"];
         let rows = records.iter().filter(|record| record.text("group") == group).map(Record::row_with_ticket);
         page.set_block(group, &table(heads, rows));
     }
@@ -26,7 +28,7 @@ fn the_page_of_findings_has_the_records() {
     let of_raft = ["reported", "cosmetic", "symptom", "unusual_disks", "by_design", "undecided"].map(|it| (it, RAFT));
     let mut rows = records.iter().filter(|record| record.has_ticket()).count();
     for (group, core) in of_server.into_iter().chain(of_raft) {
-        let heads = ["finding", "harm", "releases", "advice", "remark"];
+        let heads = ["finding", "harm", "releases"];
         page.set_block(&format!("{group} in {core}"), &table(heads, in_group(group, core).map(Record::row)));
         rows += in_group(group, core).count();
     }
@@ -53,10 +55,7 @@ fn the_guides_of_other_cores_have_their_records() {
                 record.text("core") == core && record.0["group"].as_str().unwrap_or("defects") == group && is_own_cause
             };
             let rows = records.iter().filter(is_chosen).map(Record::row_of_guide);
-            page.set_block(
-                &block,
-                &table(["finding", "harm", "what happens", "seen in", "seen first by", "remark"], rows),
-            );
+            page.set_block(&block, &table(["finding", "harm", "seen in", "seen first by"], rows));
         }
         page.finish();
     }
@@ -171,44 +170,27 @@ impl Record {
         format!("{}/defects/tickets/{}.md", self.text("core"), self.text("name"))
     }
 
-    fn row_with_ticket(&self) -> [String; 7] {
+    fn row_with_ticket(&self) -> [String; 4] {
         let link = format!("[`{}`](../{})", self.text("name"), self.ticket_path());
-        let [harm, conditions, real_servers, credit] =
-            ["harm", "conditions", "real_servers", "credit"].map(|key| self.text(key).to_owned());
-        [link, harm, conditions, self.releases_for_table(), self.advice_for_table(), real_servers, credit]
+        [link, self.text("harm").to_owned(), self.releases_for_table(), self.text("credit").to_owned()]
     }
 
-    fn row(&self) -> [String; 5] {
+    fn row(&self) -> [String; 3] {
         let credit = if self.is_credited_to_others() { format!(", {}", self.text("credit")) } else { String::new() };
         let cause = self.0["same_cause_as"].as_str().map(|name| format!("A further symptom of `{name}`."));
-        [
-            format!("`{}`{credit}", self.text("name")),
-            sentences([self.text("harm"), self.text("conditions")]),
-            self.releases_for_table(),
-            self.advice_for_table(),
-            sentences([&cause.unwrap_or_default(), self.text("remark"), self.releases("note")]),
-        ]
+        let first_sentence = self.text("harm").split_inclusive(". ").next().unwrap_or_default().trim_end();
+        let harm = sentences([first_sentence, &cause.unwrap_or_default()]);
+        [format!("`{}`{credit}", self.text("name")), harm, self.releases_for_table()]
     }
 
-    fn row_of_guide(&self) -> [String; 6] {
-        let [harm, about, credit, remark] = ["harm", "about", "credit", "remark"].map(|key| self.text(key).to_owned());
-        [format!("`{}`", self.text("name")), harm, about, self.releases("run").to_owned(), credit, remark]
+    fn row_of_guide(&self) -> [String; 4] {
+        let [harm, credit] = ["harm", "credit"].map(|key| self.text(key).to_owned());
+        [format!("`{}`", self.text("name")), harm, self.releases("run").to_owned(), credit]
     }
 
     fn releases_for_table(&self) -> String {
         let clients = if self.text("component") == "client" { "clients " } else { "" };
-        let evidence = ["run", "read"].into_iter().filter(|key| !self.releases(key).is_empty());
-        let evidence = String::from_iter(evidence.map(|key| format!("; {key}: {}", self.releases(key))));
-        format!("**{clients}{}**{evidence}", self.releases("affected"))
-    }
-
-    fn advice_for_table(&self) -> String {
-        let advice = &self.0["advice"];
-        match (advice["text"].as_str(), advice["trial"].as_str()) {
-            (Some(text), Some(trial)) => format!("*Tried{}:* {text} *The trial:* {trial}", self.extent_of_trial()),
-            (Some(text), None) => format!("*Untried:* {text}"),
-            (None, _) => String::new(),
-        }
+        format!("{clients}{}", self.releases("affected"))
     }
 
     fn extent_of_trial(&self) -> &'static str {
