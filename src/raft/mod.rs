@@ -127,16 +127,33 @@
 //! # Differences from Java
 //!
 //! Where `KafkaRaftClient` crashes, hangs or spins, this replica answers with an error, drops the message, or backs
-//! off:
+//! off. These further differences affect failovers, latency or the safety of records:
 //!
-//! - A node that must stop while it campaigns may still win in Java, and then resigns at once. Here it stops
-//!   campaigning.
 //! - In Java, followers refuse the pre-vote of a successor, because the leader that resigned has answered them. So the
 //!   best successor often loses. Here a follower that knows of the resignation grants it.
 //! - In Java, two followers of a dead leader can refuse each other's pre-votes, and then wait for that leader for another fetch
 //!   timeout. Here the one with the longer log asks again as soon as the other one asks (R30).
 //! - In Java, two voters that grant each other's pre-votes both start an election, and split the votes. Here the one with the shorter
 //!   log, or else the higher id, waits for its election timeout (R30).
+//! - Java answers a fetch at once if the only news is a higher high watermark. Here the fetch waits a millisecond for the next records.
+//! - In Java the leader counts its own log before the flush. With a single voter, this loses acknowledged records. Here
+//!   it counts after the flush (the plant `single_voter_counts_appended` has Java's order).
+//! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
+//!   first asks all other voters, and votes again only after it has recovered.
+//! - In Java a removed voter never campaigns, which can leave a quorum without a leader. Here it does (R21).
+//! - Java adds an observer that was caught up at any time. Here it must have been within the last fetch timeout.
+//! - Java tells quorums apart only by their cluster ids. Here the first batch has a random number, and a tagged field in the header of
+//!   each request names the log (R28). Java ignores both.
+//! - Java's follower forgets its high watermark at a restart, and may then truncate committed records. Here it stops (R29).
+//!
+//! The documentation of the source file `src/raft/mod.rs` lists the smaller differences.
+//!
+//! # Details
+//!
+//! The smaller differences from Java:
+//!
+//! - A node that must stop while it campaigns may still win in Java, and then resigns at once. Here it stops
+//!   campaigning.
 //! - In Java, the last node of a quorum to stop waits until its deadline. Here it stops when it notices that no other node
 //!   can be elected. That takes about two election timeouts at most if the other processes have ended, and longer if their
 //!   machines do not answer. A voter that has not led and knows no leader does not wait either, for example when a whole
@@ -158,33 +175,23 @@
 //! - After error 75, and after error 6 from a resigned leader that still names itself, Java repeats its request without
 //!   a pause. Here it waits for `retry_backoff`.
 //! - When a leader becomes Unattached, Java leaves waiting requests unanswered. Here every ticket is answered.
-//! - Java answers a fetch at once if the only news is a higher high watermark. Here the fetch waits a millisecond for the next records.
 //! - A parked fetch that expires gets a stale answer in Java. Here the answer is computed at that time.
 //! - In Java, diverging fetches do not count for check-quorum, so long truncations depose a leader. Here they count.
 //! - An epoch at the limit of 31 bits overflows in Java. Here no replica campaigns beyond it.
 //! - A timeout of 0 expires again and again without a pause in Java. Here the shortest timeout is a millisecond.
 //! - When a BeginQuorumEpoch lists more endpoints of the known leader, Java's follower restarts its role and its timers
 //!   (KAFKA-16927). Here only the leader's first listener is kept, and the timers go on.
-//! - In Java the leader counts its own log before the flush. With a single voter, this loses acknowledged records. Here
-//!   it counts after the flush (the plant `single_voter_counts_appended` has Java's order).
 //! - A lone voter writes its candidacy and its leadership as one quorum-state, because it asks no other voter in
 //!   between.
 //! - In Java an empty follower gets a snapshot if there is one. Here it gets the log, as long as that begins at 0.
 //! - Java compares epochs to decide whether its log continues a snapshot. Here the log must have the snapshot's last record.
 //! - The quorum-state is rewritten at the start only if it changes.
-//! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
-//!   first asks all other voters, and votes again only after it has recovered.
-//! - In Java a removed voter never campaigns, which can leave a quorum without a leader. Here it does (R21).
-//! - Java adds an observer that was caught up at any time. Here it must have been within the last fetch timeout.
 //! - In Java a node that has voted for itself restarts as a candidate. In a dynamic quorum it does so here only if it knows no
 //!   leader, because its log may have other voters by now.
 //! - Java answers an upgrade of `kraft.version` at the append. Here the answer waits for the commit.
 //! - Java appends a record for an UpdateRaftVoter that changes nothing. Here the log stays as it is.
 //! - Java 4.3 records the address in an UpdateRaftVoter untried (KAFKA-20661), asks for votes only at recorded addresses, and keeps
 //!   one address of its leader (KAFKA-20514). Here R25 and R26 hold.
-//! - Java tells quorums apart only by their cluster ids. Here the first batch has a random number, and a tagged field in the header of
-//!   each request names the log (R28). Java ignores both.
-//! - Java's follower forgets its high watermark at a restart, and may then truncate committed records. Here it stops (R29).
 //!
 //! # What is missing
 //!

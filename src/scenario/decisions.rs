@@ -1,8 +1,5 @@
 //! Decisions: draws of a run that a scenario makes itself, as they are read and written.
 //!
-//! One entry decides one draw (`is`), or some in a row (`are`), so that a resolved scenario, which lists every draw of a
-//! run, has a line for a dozen of them.
-//!
 //! | stream | its draws | the neutral choice |
 //! |---|---|---|
 //! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, hold; distance between regions; reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
@@ -21,6 +18,11 @@
 //! | `outage` | the victim of the outage, and its fault | the leader stays down |
 //! | `ties` | for each event: its place among the events of the same instant | order of scheduling |
 //! | `drills`, `audit` | the test of a healthy cluster after the faults; the moments at which the checker tries a recovery from the disks | resign; none |
+//!
+//! # Details
+//!
+//! One entry decides one draw (`is`), or some in a row (`are`), so that a resolved scenario, which lists every draw of a
+//! run, has a line for a dozen of them.
 
 use std::collections::BTreeMap;
 

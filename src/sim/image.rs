@@ -16,11 +16,15 @@
 //! - Bytes have no order, as under `posix`. A length may cover appended sectors that were never written, which read as zeros
 //!   (Linux, `ext4_da_do_write_end`). Sectors that were written after a truncation may survive without it.
 //!
+//! A seed gives the same run under both models, up to the first loss that only `posix` allows.
+//!
+//! # Details
+//!
 //! Otherwise the model knows no blocks. It allows in every sector what a file system may allow only in the last block of a file.
 //! Neither ext4 nor XFS promises an order across files, and ext4's option `fast_commit` can break it.
 //!
 //! An ordered disk makes no draws of its own. The loss is drawn for a twin with POSIX's model, and the disk takes the nearest state
-//! that its own model allows. So a seed gives the same run under both models, up to the first loss that only `posix` allows.
+//! that its own model allows.
 
 use std::collections::BTreeMap;
 

@@ -4,6 +4,10 @@
 //! smallest of these p-values is the statistic, as in the test of Berk and Jones. So a difference in the tail counts as much as
 //! one at the median, where the test of Kolmogorov and Smirnov is the most sensitive.
 //!
+//! A permutation test gives the p-value of that statistic.
+//!
+//! # Details
+//!
 //! The p-value of the statistic is that of a permutation test: the share of all divisions of the runs into two sides whose
 //! statistic is as small. The thresholds depend only on the values of both sides together, so ties need no special rule.
 

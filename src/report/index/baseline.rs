@@ -6,7 +6,7 @@
 //!
 //! - The baseline has a failure like it. For a kept file, the baseline has that failure in the same file.
 //! - The failure has not left the baseline through its absence.
-//! - The failure has not become more frequent than chance explains. `Tally::pairings` lists the rates that are compared.
+//! - The failure has not become more frequent than chance explains.
 //!   Runs are compared with those of the same scenario, so a changed weight is no rise.
 //! - The baseline does not record the failure as new itself. Only `--accept`, or a sweep without `--baseline`, makes it old.
 //!
@@ -15,7 +15,11 @@
 //!
 //! Panics are told apart by their words and by the function or file that they name, without values and line numbers.
 //! The checks of a JUnit test or of an application's test are told apart by the statement that has failed.
-//! Baselines of earlier releases work, too. They lack that statement, and the oldest are compared only by property.
+//!
+//! # Details
+//!
+//! `Tally::pairings` lists the rates that are compared. Older baselines work, too. They lack the failed statement, and the
+//! oldest are compared only by property.
 
 use std::collections::{BTreeMap, BTreeSet};
 

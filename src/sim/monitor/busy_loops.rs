@@ -5,10 +5,6 @@
 //! or it makes progress: a log grows, a high watermark rises, or a client is served. Its messages are counted since its last
 //! progress, so the limit depends neither on the latency nor on the load.
 //!
-//! A node may hold back its answers to many exchanges, for example until a sync ends, and send them in one step. So each further
-//! message of a step to one peer begins a *branch*, while the node has got more messages from that peer than it has answered. A
-//! branch counts on by itself from the numbers of its exchange, so a loop through such steps still reaches the limit.
-//!
 //! | kind | limit |
 //! |---|---|
 //! | `messages_without_progress` | An exchange may have 1,000 + 2 × nodes × (nodes + records) messages without progress. *Records* is the length of the longest log, or without `log_end` the number of client operations. At most 100 messages of 4 KiB or more may repeat the previous one on their link |
@@ -18,6 +14,12 @@
 //!
 //! Exchanges are followed only in worlds with another core. `requests_keep_rules` judges the pauses of kraftbed's own nodes. The
 //! limit of steps holds for all nodes.
+//!
+//! # Details
+//!
+//! A node may hold back its answers to many exchanges, for example until a sync ends, and send them in one step. So each further
+//! message of a step to one peer begins a *branch*, while the node has got more messages from that peer than it has answered. A
+//! branch counts on by itself from the numbers of its exchange, so a loop through such steps still reaches the limit.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};

@@ -22,7 +22,7 @@ fn the_exact_rules_are_the_documentation_of_their_modules() {
                 }
                 None => of_module(source),
             };
-            page.set_block(&block, &with_bold_headings(&text));
+            page.set_block(&block, &with_bold_headings(&without_rule_numbers(&text)));
         }
         page.finish();
     }
@@ -37,10 +37,10 @@ fn warned_allowances() -> String {
     row.captures_iter(&source).map(|found| item(&found[1])).collect()
 }
 
-/// The lines `//!` of a file.
-pub fn of_module(file: &str) -> String {
+/// The lines `//!` of a file, up to the heading "Details", below which the text is only for readers of the source.
+fn of_module(file: &str) -> String {
     let source = repository::read(file);
-    let lines = source.lines().filter_map(|line| line.strip_prefix("//!"));
+    let lines = source.lines().filter_map(|line| line.strip_prefix("//!")).take_while(|line| *line != " # Details");
     without_links(&String::from_iter(lines.map(|line| format!("{}\n", line.strip_prefix(' ').unwrap_or(line)))))
 }
 
@@ -53,4 +53,9 @@ pub fn without_links(text: &str) -> String {
 /// The headings of a module must not begin new sections of the page.
 fn with_bold_headings(text: &str) -> String {
     Regex::new(r"(?m)^#+ (.*)$").expect("a pattern").replace_all(text, "**$1**").into_owned()
+}
+
+/// Only the source explains a mark such as `(R30)`.
+fn without_rule_numbers(text: &str) -> String {
+    Regex::new(r" \(R\d+\)").expect("a pattern").replace_all(text, "").into_owned()
 }
