@@ -23,9 +23,11 @@ const OBJECTS: &[(&str, &str)] = &[
     ("A region", "/properties/regions/additionalProperties"),
     ("A link between regions", "/definitions/link"),
     ("An upgrade", "/properties/upgrade"),
-    ("A kept failure", "/properties/kept"),
     ("A decision", "/definitions/decision"),
 ];
+
+/// Only the kinds of fault are more, and these have their own page.
+const CHOICES_MAX: usize = 20;
 
 #[test]
 fn the_page_of_keys_has_the_schema() {
@@ -58,11 +60,13 @@ fn the_page_of_faults_has_the_list() {
 #[test]
 fn the_page_of_properties_has_the_list() {
     let row = |property: Value| {
-        let exception =
-            property["not_for_kafka"].as_str().map(|why| format!(" Not checked for Kafka's Raft client: {why}."));
-        let of_libraries = property["not_for_libraries"].as_str().map(|why| format!(" Not for Raft libraries: {why}."));
-        let exceptions = exception.unwrap_or_default() + &of_libraries.unwrap_or_default();
-        [code(&property["name"]), text(&property["about"]) + &exceptions]
+        let exception = match [&property["not_for_kafka"], &property["not_for_libraries"]].map(Value::is_string) {
+            [true, true] => " Not for Kafka's Raft client or libraries.",
+            [true, false] => " Not for Kafka's Raft client.",
+            [false, true] => " Not for libraries.",
+            [false, false] => "",
+        };
+        [code(&property["name"]), text(&property["about"]) + exception]
     };
     let properties = table(["property", "statement"], listed("properties").into_iter().map(row));
     set_only_block("scenarios/PROPERTIES.md", "properties", &properties);
@@ -89,6 +93,9 @@ fn value_in_words(schema: &Value) -> String {
         };
     }
     if let Some(choices) = schema["enum"].as_array() {
+        if choices.len() > CHOICES_MAX {
+            return "name".to_owned();
+        }
         return Vec::from_iter(choices.iter().filter(|choice| choice.is_string()).map(code)).join(", ");
     }
     if let Some(choices) = schema["anyOf"].as_array() {
