@@ -24,7 +24,7 @@ use crate::sort::{IntoMap, Sort};
 struct TestsFile<'a> {
     /// The word of the exit code.
     verdict: Exit,
-    /// The number of tests with each `Verdict`.
+    /// The number of tests with each verdict.
     counts: BTreeMap<Verdict, usize>,
     /// The digest of all runs.
     digest: String,
@@ -33,7 +33,7 @@ struct TestsFile<'a> {
     baseline: Option<&'a BaselineReport>,
     /// The tests that fail, or are undecided, only as in the baseline.
     old_tests: &'a BTreeSet<String>,
-    /// The tests with a new failure or timeout, by the `Category` of their gravest one.
+    /// The tests with a new failure or timeout, by the category of their gravest one.
     categories: BTreeMap<Category, Vec<&'a String>>,
     /// The threads that die of an exception only under delays, by the name of the test.
     dying_threads: BTreeMap<&'a String, Vec<DyingThread<'a>>>,

@@ -30,7 +30,9 @@ pub(crate) struct Results {
     /// Whether `merge` has made these results, so that all shares are expected.
     #[serde(default)]
     pub is_joined: bool,
-    /// The start of each run's clock, as `2026-12-15T12:00:00Z`. The results of commit fb8a05ca lack the date.
+    /// The start of each run's clock, as `2026-12-15T12:00:00Z`.
+    ///
+    /// The results of commit fb8a05ca lack the date.
     pub date: Option<Date>,
     /// A sentence for each setting of the project that kraftbed cannot follow.
     #[serde(default)]
@@ -48,7 +50,7 @@ pub(crate) struct Results {
 /// All runs of one test.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TestResult {
-    /// The gravest verdict that one of the runs calls for.
+    /// The gravest verdict that one of the runs calls for. The gravest value comes first.
     pub verdict: Verdict,
     /// Whether the test can only pass with a seed, because the sweep has asked for seeds.
     #[serde(default)]

@@ -120,7 +120,9 @@ pub(crate) struct Ending {
     /// The class of the exception, and the line of the test.
     #[serde(default)]
     pub place: String,
-    /// Equal for the same trouble. Runs without trouble lack the signature, and so do the results of commit 7589956e and earlier.
+    /// Equal for the same trouble. Runs without trouble lack the signature.
+    ///
+    /// So do the results of commit 7589956e and earlier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub signature: Option<String>,
     /// The sort of the failure or timeout.

@@ -10,7 +10,7 @@ pub(crate) struct CoverageKey {
     pub coverage: Vec<Coverage>,
 }
 
-/// The coverage of one core.
+/// The key `coverage` of a sweep has one such object for each core.
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct Coverage {
     /// The name of the core.
@@ -29,7 +29,7 @@ pub(crate) struct Coverage {
     pub unreached_branches: Vec<Function>,
     /// The files that count as test helpers or generated code.
     pub left_out: Vec<String>,
-    /// The files of `--core-patch`.
+    /// The changed lines of each file of `--core-patch`. A removal counts as a change of a line beside it.
     pub patch: Vec<PatchedFile>,
     /// The processes that were killed, or crashed, before they wrote their counters.
     pub lost_processes: usize,

@@ -41,7 +41,7 @@ pub(crate) struct FindingEntry {
     pub real_servers: Option<String>,
     /// The affected releases, the oldest first.
     pub releases: Vec<ReleaseEntry>,
-    /// The same releases as ranges.
+    /// The same releases as ranges, such as `4.0.0 to 4.4.0`.
     pub releases_in_words: ReleaseWords,
     /// The reason why the finding has no ticket, or details of its cause.
     pub remark: Option<String>,
@@ -53,7 +53,7 @@ pub(crate) struct FindingEntry {
     pub ticket: Option<String>,
     /// The flag of the adapter that keeps the finding from failing a run.
     pub workaround: Option<String>,
-    /// `repairs` or `excuses`.
+    /// The effect of the workaround.
     pub workaround_effect: Option<CureEffect>,
     /// The command that writes a JUnit test and a fix.
     pub write_test: Option<String>,
@@ -66,7 +66,7 @@ pub(crate) struct AdviceEntry {
     pub text: String,
     /// The trial and its result.
     pub trial: Option<String>,
-    /// `yes`, `in_part`, or `no` if the advice only follows from the cause.
+    /// Whether the advice was tried. An untried advice only follows from the cause.
     pub tried: Tried,
 }
 
@@ -82,7 +82,7 @@ pub(crate) enum Tried {
 /// A release that has a finding.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct ReleaseEntry {
-    /// `run`, `read` or `inferred`.
+    /// The evidence for this release.
     pub evidence: Evidence,
     /// The version, such as `4.3.1`.
     pub release: String,

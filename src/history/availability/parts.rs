@@ -20,16 +20,15 @@ pub struct Part {
     pub kind: PartKind,
 }
 
-/// The key `kind` of a part, and the further keys of each kind. Nodes are numbers.
+/// The kind of the part. Each kind has further keys, in which nodes are numbers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum PartKind {
     /// No running voter is connected to a majority of running voters.
     NoMajority,
-    /// No node leads or campaigns. `lost` is a LostLeader or null. `noticed_by` then campaigns, unless it is null.
+    /// No node leads or campaigns. Afterwards `noticed_by` campaigns, unless it is null.
     Unnoticed { lost: Option<LostLeader>, noticed_by: Option<u32> },
-    /// A round of `candidate`, and the wait for the next round. It has a RoundFailure as `failure`, and a list of Refusal as
-    /// `refusals`. With `pre_vote`, it has not come to a vote.
+    /// A round of `candidate`, and the wait for the next round. With `pre_vote`, the round has not come to a vote.
     FailedRound { candidate: u32, pre_vote: bool, failure: RoundFailure, refusals: Vec<Refusal> },
     /// After a failed round, its candidate follows the lost `leader` again.
     WaitingAgain { leader: u32 },
@@ -86,7 +85,7 @@ pub enum RoundFailure {
     Unknown,
 }
 
-/// A vote or pre-vote that was not granted.
+/// Each vote or pre-vote that was not granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refusal {
     /// The node that refused.

@@ -17,7 +17,9 @@ use crate::text::plain::counted;
 /// The runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conditions {
-    /// The version of the definitions of the figures. Results without the key `measurement` have version 1.
+    /// The version of the definitions of the figures.
+    ///
+    /// Results without the key `measurement` have version 1.
     pub definition: u64,
     /// The scenario's groups of clients and its duration in words, as the first seed draws them.
     pub workload: String,

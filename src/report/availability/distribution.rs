@@ -37,7 +37,7 @@ pub struct Distribution {
 /// The highest value, which is not rounded, and the smallest seed that has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Worst {
-    /// The value, in the unit of the figure.
+    /// The value, which is not rounded.
     pub value: u64,
     /// The seed of that run.
     pub seed: u64,

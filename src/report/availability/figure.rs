@@ -8,7 +8,7 @@ use crate::history::availability::parts::{Part, Phase};
 use crate::history::availability::{Availability, Outage, Share};
 use crate::text::plain;
 
-/// One number of a run: a time in microseconds, a share in parts per million, or a count.
+/// A figure is one number of a run: a time in microseconds, a share in parts per million, or a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Figure {
     #[serde(rename = "longest_outage_microseconds")]

@@ -15,7 +15,9 @@ use crate::text::plain::{self, counted};
 pub(crate) struct Measured {
     /// A time without a successful write is an outage if it is longer than this. A slower write is late.
     pub threshold_nanoseconds: u64,
-    /// When the measurement began. Older results lack it.
+    /// When the measurement began.
+    ///
+    /// Older results lack the key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub began_nanoseconds: Option<u64>,
     /// The duration of the longest outage.
@@ -24,13 +26,14 @@ pub(crate) struct Measured {
     /// The sum of all outages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total_outage_nanoseconds: Option<u64>,
-    /// The outages, in the order of time.
+    /// The outages in the order of time. Times are nanoseconds of the run or history.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub outages: Vec<Span>,
     /// The partition of whole Kafka that has these outages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub partition: Option<String>,
-    /// The latencies of the due writes.
+    /// The latencies of the due writes, each from its due time. A write without success lasts until its client's next
+    /// success.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_nanoseconds: Option<Latency>,
     /// The due writes that succeeded within the threshold.
@@ -60,10 +63,11 @@ pub(crate) struct Measured {
     /// The duration of the longest catch-up that began during the load.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub longest_catch_up_nanoseconds: Option<u64>,
-    /// The catch-ups above the threshold and those with a download, in the order of time.
+    /// The catch-ups above the threshold and those with a download. A catch-up begins when a node returns without all
+    /// committed records. Times are nanoseconds of the run.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub catch_ups: Vec<CatchUp>,
-    /// The downloads of snapshots, in the order of time.
+    /// The downloads of snapshots, each until its installation. Times are nanoseconds of the run.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub downloads: Vec<Download>,
 }

@@ -13,13 +13,13 @@ use crate::report::index::Index;
 use crate::sort::IntoMap;
 use crate::text::plain;
 
-/// The keys `availability` and `measurement` of a sweep.
+/// A sweep has the distribution of each figure, and the conditions of the measurement.
 #[derive(Serialize)]
 pub(crate) struct Table<'a> {
-    /// By scenario, and then by `Figure`.
+    /// The distributions by scenario, and then by figure. Each has the unit of its figure.
     #[serde(skip_serializing_if = "Option::is_none")]
     availability: Option<BTreeMap<&'a str, BTreeMap<Figure, Percentiles<'a>>>>,
-    /// By scenario.
+    /// The conditions of the runs, by scenario.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     measurement: BTreeMap<&'a str, &'a Conditions>,
 }

@@ -12,7 +12,7 @@ use crate::report::comparison::side::{Sample, Side};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Obstacle {
-    /// One side is from a release that defined the figures in another way.
+    /// The sides have different versions of the figures' definitions.
     OtherDefinition,
     /// Over 1 % of the runs of a side ended at a violation or undecided. These may be its worst runs.
     RunsCutShort,

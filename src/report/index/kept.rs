@@ -15,7 +15,7 @@ use crate::text::plain::{self, counted};
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptKey {
-    /// By the paths of their files.
+    /// The kept failures that the sweep was asked for, by the paths of their files.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub kept: BTreeMap<String, Measurement>,
 }

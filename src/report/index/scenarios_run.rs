@@ -14,7 +14,7 @@ pub(crate) struct ScenariosRun<'a> {
     pub scenarios_not_run: Vec<&'a str>,
     /// The number of scenarios with at least one run.
     pub scenarios_run: usize,
-    /// The number of scenarios that the sweep could choose from.
+    /// The number of scenarios that the sweep could choose from, without those that the core cannot run.
     pub scenarios_selected: usize,
 }
 

@@ -6,7 +6,7 @@ use crate::outcome::Exit;
 use crate::report::schema::Hexadecimal;
 use crate::report::schema::flags::RunFlags;
 
-/// A sweep compared with an earlier one.
+/// The key `baseline` compares a sweep with an earlier one.
 #[derive(Debug, Serialize)]
 pub struct BaselineReport {
     /// For the next sweep, if that takes this result as its baseline.
@@ -26,14 +26,14 @@ pub struct BaselineReport {
     pub new: u64,
     /// The number of runs with an old failure.
     pub old: u64,
-    /// So many of these runs may have a new failure, because an older baseline cannot tell similar failures apart.
+    /// So many of these runs may have a new failure, because the baseline's file cannot tell similar failures apart.
     pub old_unsure: u64,
     /// The baseline's options that can hide a bug, if those of this sweep differ.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_options: Option<RunFlags>,
     /// The number of the baseline's runs.
     pub runs: u64,
-    /// The verdict if old failures count as passed.
+    /// The verdict against the baseline. Old failures count as passed.
     pub verdict: Exit,
 }
 
@@ -42,7 +42,7 @@ pub struct BaselineReport {
 pub struct ComparedFailure {
     /// The number of the baseline's runs that failed like this.
     pub baseline_runs: u64,
-    /// The violation of the smallest seed; of the baseline's, if the failure is gone.
+    /// The violation of the smallest seed. A failure that is gone has that of the baseline.
     pub message: String,
     /// The reason for the status, in a sentence.
     pub reason: String,
@@ -52,7 +52,7 @@ pub struct ComparedFailure {
     pub runs: u64,
     /// Equal for failures that probably have the same cause.
     pub signature: String,
-    /// `new`, `old` or `gone`.
+    /// The result of the comparison.
     pub status: Status,
 }
 

@@ -13,7 +13,7 @@ pub struct BenchResult {
     /// The floor under each row: bare processes that append, send and sync the same bytes. Empty with `--bootstrap-server`.
     #[serde(default)]
     pub floor: Vec<BenchRow>,
-    /// The results of `--rate auto`.
+    /// The highest rates of `--rate auto` that have kept the thresholds.
     #[serde(default)]
     pub highest_rates: Vec<HighestRate>,
     /// The limits of the machine; zeros with `--bootstrap-server`.

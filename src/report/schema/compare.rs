@@ -8,7 +8,7 @@ use crate::report::availability::figure::Figure;
 use crate::report::comparison::obstacle::Obstacle;
 use crate::report::schema::flags::RunFlags;
 
-/// The whole output.
+/// `compare --output-format json` prints these keys for sweeps.
 #[derive(Debug, Serialize)]
 pub(crate) struct CompareOutput {
     /// The value of `--max-regression`; null without that flag.
@@ -68,7 +68,7 @@ pub(crate) struct CellLine {
     pub enough_runs: Option<bool>,
     /// The 50th percentile.
     pub median: u64,
-    /// The `Obstacle` to a verdict; null without one.
+    /// A difference between the samples that prevents a verdict.
     pub obstacle: Option<Obstacle>,
     /// The 90th percentile.
     pub p90: u64,

@@ -57,7 +57,7 @@ macro_rules! run_flags {
 
 run_flags! {
 
-/// Each field is named after its flag. The JSON lacks the options that were not given.
+/// Each key is named after its flag. A result lacks the options that were not given.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::Args)]
 #[serde(default, into = "Map<String, Value>")]
 #[group(skip)]
@@ -170,7 +170,9 @@ enum Use {
 pub enum KnownFlag {
     #[serde(rename = "none")]
     NoFindings,
-    /// `hash` is that of the file's text. Results without the key `options` do not have it.
+    /// `hash` is that of the file's text.
+    ///
+    /// Results without the key `options` do not have it.
     File { hash: Option<Hexadecimal>, path: FilePath },
 }
 

@@ -6,8 +6,10 @@ use serde_json::Value;
 use crate::check::Facts;
 use crate::report::availability::measured::MeasuredKey;
 
-/// `linearizability.json`, and one history of `check --output-format json`. A reader takes absent fields for empty ones: the results of
-/// commit 50809fa lack `facts`, `kind` and `notes`, and an [`UnreadableHistory`] lacks more.
+/// `linearizability.json`, and one history of `check --output-format json`. Take an absent key for an empty one.
+///
+/// A reader takes absent fields for empty ones: the results of commit 50809fa lack `facts`, `kind` and `notes`, and an
+/// [`UnreadableHistory`] lacks more.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct HistoryVerdict {
@@ -15,7 +17,9 @@ pub struct HistoryVerdict {
     pub answers: u64,
     /// The operations that cannot all be true.
     pub core: Vec<CoreOperation>,
-    /// CPU time of all threads. Only `check` tells this and the other fields that may be absent, but for `version`.
+    /// CPU time of all threads.
+    ///
+    /// Only `check` tells this and the other fields that may be absent, but for `version`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu_seconds: Option<f64>,
     /// The dialect in which the file was read, where its format has several.
@@ -47,7 +51,7 @@ pub struct HistoryVerdict {
     pub seconds: Option<f64>,
     /// `linearizable`, `not_linearizable` or `undecided`.
     pub verdict: String,
-    /// The version of the schema of `linearizability.json`, 1.
+    /// The version of this schema, 1. Only the file has the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub version: Option<u64>,
 }
@@ -94,12 +98,12 @@ pub struct CoreOperation {
 pub(crate) struct KeyVerdicts {
     /// The number of all keys; 0 for a log, and if the check did not get to them.
     pub keys: usize,
-    /// The keys on which the check has reached a limit.
+    /// The keys on which the check has reached a limit. A key in neither list has no violation.
     pub undecided_keys: Vec<UndecidedKey>,
     /// The reason why the log beside the keys is undecided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undecided_log: Option<String>,
-    /// The keys that are not linearizable.
+    /// The keys that are not linearizable. The details of a key may be empty.
     pub violated_keys: Vec<ViolatedKey>,
 }
 
@@ -166,7 +170,7 @@ pub(crate) struct CheckedHistory {
 pub(crate) struct PromiseVerdict {
     /// One anomaly of each kind. The first is that of the verdict.
     pub anomalies: Vec<Anomaly>,
-    /// The promise that was checked.
+    /// The promise or user's model that was checked. The verdict `linearizable` then means that the history keeps it.
     pub promise: &'static str,
     /// Sentences about the verdict, such as the limits of a pass.
     pub remarks: Vec<String>,
@@ -200,7 +204,7 @@ pub(crate) struct Dependency {
     pub to: usize,
 }
 
-/// `check --output-format json`.
+/// `check --output-format json` prints these keys.
 #[derive(Serialize)]
 pub(crate) struct CheckOutput {
     /// The verdict on each history.

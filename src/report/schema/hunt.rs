@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// `hunt --output-format json`.
+/// `hunt --output-format json` prints these keys.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct HuntOutput {
     /// Whether a signal ended the hunt early.

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// A scenario, fault, property, planted bug or core.
+/// Each scenario, fault, property, planted bug or core of `list` has these keys.
 #[derive(Clone, Debug, Default, Serialize)]
 pub(crate) struct ListEntry {
     /// Its description, in a sentence.

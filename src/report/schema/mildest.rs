@@ -14,7 +14,8 @@ use crate::text::plain::counted;
 /// The mildest runs of each group of unexpected failures.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MildestKey {
-    /// The mildest first, and then by signature.
+    /// The runs with the mildest faults in each group of unexpected failures, the mildest first. Each shows the run
+    /// with the smallest seed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mildest: Vec<MildestLine>,
 }

@@ -15,7 +15,8 @@
 //! | [`perf::PerfOutput`] | `producer-perf-test --output-format json` |
 //!
 //! Several files share groups of keys. Such a group is a struct, too, which the struct of each file flattens. A reader takes only
-//! the groups that it needs. `sim-results/KEYS.md` is generated from these types.
+//! the groups that it needs. `sim-results/KEYS.md` is generated from these types, with the first paragraph of each
+//! doc comment.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
 //! A scenario takes that text as its `seed`.

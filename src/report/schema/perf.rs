@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// `producer-perf-test --output-format json`.
+/// `producer-perf-test --output-format json` prints these keys.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PerfOutput {
     /// Bytes of acknowledged values.

@@ -15,7 +15,7 @@ use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownViolation;
 use crate::report::schema::warnings::WarningsKey;
 
-/// `verdict.json`, in the folder of a run.
+/// The folder of each run has the file `verdict.json`.
 #[derive(Serialize)]
 pub(crate) struct VerdictFile<'a> {
     #[serde(flatten)]
@@ -35,8 +35,7 @@ pub(crate) struct VerdictFile<'a> {
 /// The verdict and the counts of a run. Results of commit 50809fa lack `as_expected`, `commit`, `facts` and `kind`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RunVerdict {
-    /// Whether the violated property is the one by which the scenario's planted bug must be caught; null if the scenario
-    /// expects none, or nothing was violated.
+    /// Whether the violation is the one that the scenario expects; null without an expectation or a violation.
     pub as_expected: Option<bool>,
     /// The virtual time of the violation, in nanoseconds.
     pub at_nanoseconds: Option<u64>,
@@ -48,8 +47,9 @@ pub struct RunVerdict {
     pub core: Option<String>,
     /// The digest of all events in order: runs with equal digests are equal.
     pub digest: Option<Hexadecimal>,
-    /// Events that the simulator took from its queue. `events.jsonl` has more lines: also what each of them caused, such as a
-    /// message that was sent.
+    /// Events that the simulator took from its queue.
+    ///
+    /// `events.jsonl` has more lines: also what each of them caused, such as a message that was sent.
     #[serde(default)]
     pub events: u64,
     /// What the violation is about: `{"epoch": 7, "nodes": [1, 3]}`. The last word of a name is the type of the fact: a
@@ -58,8 +58,7 @@ pub struct RunVerdict {
     /// How often each kind of fault was injected.
     #[serde(default)]
     pub faults: BTreeMap<String, u64>,
-    /// The kind of the violation, a word that never changes: `two_leaders`. Programs should read this and `facts`, because the
-    /// words of `message` may change.
+    /// The kind of the violation, a word that never changes.
     pub kind: Option<String>,
     /// The version of kraftbed.
     #[serde(default)]
@@ -99,7 +98,7 @@ pub struct RunVerdict {
     /// The properties for which another core shows too little; absent for kraftbed's own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unjudged: Option<Vec<String>>,
-    /// The word of the exit code of `run`: `passed`, `violated`, `no_progress` or `undecided`.
+    /// The word of the run's exit code.
     pub verdict: String,
     /// The version of this schema, 1.
     #[serde(default)]
@@ -116,7 +115,7 @@ pub struct CuredRun {
     pub findings: Vec<KnownViolation>,
     /// The command that repeats the run with the cures.
     pub replay: String,
-    /// The word of the exit code with the cures.
+    /// The word of the exit code. This run had the cures.
     pub verdict: String,
 }
 
@@ -130,7 +129,7 @@ pub struct FolderOwner {
     pub scenario_hash: String,
 }
 
-/// `run --output-format json`.
+/// `run --output-format json` prints these keys.
 #[derive(Serialize)]
 pub(crate) struct RunOutput<'a> {
     #[serde(flatten)]
@@ -162,13 +161,13 @@ pub struct RunFigures {
     pub at_seconds: Option<f64>,
     /// As in [`RunVerdict`].
     pub digest: Hexadecimal,
-    /// Simulated events.
+    /// As in [`RunVerdict`].
     pub events: u64,
     /// As in [`RunVerdict`].
     pub facts: Option<Facts>,
     /// How often each kind of fault was injected.
     pub faults: BTreeMap<String, u64>,
-    /// The kind of the violation.
+    /// As in [`RunVerdict`].
     pub kind: Option<String>,
     /// As in [`RunVerdict`].
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -196,7 +195,7 @@ pub struct RunFigures {
     pub signature: Option<String>,
     /// Whether the run was stopped before its end, and judged up to there only.
     pub stopped_early: bool,
-    /// The word of the exit code.
+    /// As in [`RunVerdict`].
     pub verdict: String,
     /// The virtual time that the run took, in seconds.
     pub virtual_seconds: f64,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// `shrink --output-format json`.
+/// `shrink --output-format json` prints these keys.
 #[derive(Debug, Serialize)]
 pub(crate) struct ShrinkOutput {
     /// The events that led to the violation of the smaller scenario, as text.
@@ -30,7 +30,7 @@ pub(crate) enum Limit {
     Signal,
 }
 
-/// `keep --output-format json`.
+/// `keep --output-format json` prints these keys.
 #[derive(Debug, Serialize)]
 pub(crate) struct KeepOutput {
     /// So many of the `tried` new seeds have the failure.

@@ -19,7 +19,7 @@ use crate::report::schema::real::RealKey;
 use crate::report::schema::shards::ShardKeys;
 use crate::report::schema::warnings::WarningsKey;
 
-/// `sweep.json`.
+/// The folder of each sweep has the file `sweep.json`.
 #[derive(Serialize)]
 pub(crate) struct SweepFile<'a> {
     #[serde(flatten)]
@@ -110,17 +110,17 @@ pub struct SweepIndex {
     /// How often each mark was reached. The prefix says what it counts: `property:` checks, `fault:` faults, `hit:` the
     /// roles that they hit, `note:` events of replicas, `left:` and `changed:` changes of role, `answered:` errors,
     /// `truncated:` and `recovery_cut:` cuts of logs, `snapshot:` and `stopped_in:` work on snapshots and stops in it,
-    /// `voters:` changes of voters, and `limit:` limits that were reached.
+    /// `voters:` changes of voters, and `limit:` limits that were reached. Three groups of marks count runs:
+    /// `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING` those in which a known finding
+    /// violated it, and `core_lacks:EVIDENCE` those whose core does not provide that evidence.
     ///
-    /// Three groups of marks count runs: `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING`
-    /// those in which a known finding violated it, and `core_lacks:EVIDENCE` those whose core does not provide that
-    /// evidence. Earlier versions lack these.
+    /// The files of earlier versions lack these three groups.
     pub exercised: BTreeMap<String, u64>,
     /// The marks that these scenarios should reach.
     pub expected: Vec<String>,
     /// Those of them that no run reached, once every scenario has had enough runs.
     pub never_exercised: Vec<String>,
-    /// Every run, by scenario and seed.
+    /// Every run, by scenario and seed. Only a run that did not pass has the optional keys of a violation.
     pub runs: Vec<RunLine>,
     /// The core that played the nodes, if it was not kraftbed's own.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -158,9 +158,9 @@ pub struct KnownFinding {
 pub struct KnownViolation {
     /// The violation in a sentence.
     pub message: String,
-    /// As in [`KnownFinding`].
+    /// The finding's name.
     pub name: String,
-    /// As in [`KnownFinding`].
+    /// The ticket in the core's tracker.
     pub ticket: Option<String>,
 }
 
@@ -212,12 +212,16 @@ pub struct FailureLine {
     pub causes: String,
     /// The number of runs that failed this way.
     pub count: u64,
-    /// The facts of the violation of the smallest seed; absent in the results of commit 50809fa.
+    /// The facts of the violation of the smallest seed.
+    ///
+    /// The results of commit 50809fa lack the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub facts: Option<Facts>,
     /// The folder of the smallest seed's result, from where this file is; null if it was not kept.
     pub folder: Option<String>,
-    /// The kind of the violation; absent in the results of commit 50809fa.
+    /// The kind of the violation.
+    ///
+    /// The results of commit 50809fa lack the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// The violation of the smallest seed in a sentence.
@@ -293,7 +297,7 @@ fn even_null<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String
     Option::deserialize(field).map(Some)
 }
 
-/// `sweep --output-format json`.
+/// `sweep --output-format json` prints these keys.
 #[derive(Serialize)]
 pub(crate) struct SweepOutput<'a> {
     #[serde(flatten)]
@@ -350,7 +354,7 @@ pub struct SweepFigures {
     pub messages: u64,
     /// As in [`SweepIndex`].
     pub never_exercised: Vec<String>,
-    /// As in [`SweepIndex`], but only the first one.
+    /// The first seed that came out differently the second time.
     #[serde(default)]
     pub nondeterminism: Vec<NondeterminismLine>,
     /// Client operations that ended.
@@ -369,7 +373,7 @@ pub struct SweepFigures {
     pub undecided: u64,
     /// The word of the exit code.
     pub verdict: String,
-    /// Virtual time of all runs.
+    /// The virtual time of all runs.
     pub virtual_seconds: f64,
     /// Real time.
     pub wall_seconds: f64,
@@ -391,7 +395,7 @@ pub struct FailureOutput {
     pub property: String,
     /// The command that repeats the run of the smallest seed.
     pub replay: String,
-    /// The number of these runs by scenario.
+    /// The number of these runs by the name of their scenario.
     pub runs_of: BTreeMap<String, u64>,
     /// The name of the scenario of the smallest seed.
     pub scenario: String,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-/// `torture --output-format json`.
+/// `torture --output-format json` prints these keys.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TortureOutput {
     /// The rounds that passed.

@@ -7,7 +7,7 @@ use crate::outcome::Exit;
 use crate::report::comparison::contrast::Contrast;
 use crate::report::schema::compare::CompareOutput;
 
-/// The whole output.
+/// A sweep whose `--set` has several values prints these keys.
 #[derive(Debug, Serialize)]
 pub(crate) struct ValuesOutput {
     /// Compares each value with the first one; null unless two values have figures.
@@ -34,7 +34,7 @@ pub(crate) struct ValueLine {
 /// Two sides of the comparison.
 #[derive(Debug, Serialize)]
 pub(crate) struct PairLine {
-    /// Their `Contrast`.
+    /// Whether the runs tell the two values apart.
     pub contrast: Contrast,
     /// The letter of the earlier side.
     pub first: char,

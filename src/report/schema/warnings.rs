@@ -13,10 +13,11 @@ use crate::text::plain::counted;
 /// The findings of runs that are no violations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WarningsKey {
-    /// The harmless violations of a user's core, by their kinds.
+    /// The harmless violations of a user's core, by their kinds. Each shows the run with the smallest seed.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub warnings: BTreeMap<String, Warning>,
-    /// The steps that did not do all that their scenario asked for, by their places: `FILE:LINE:COLUMN`.
+    /// The steps that did not do all that their scenario asked for, by their places: `FILE:LINE:COLUMN`. Each shows the
+    /// run with the gravest cause, and then the smallest seed.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub missed_steps: BTreeMap<String, MissedStepLine>,
 }

@@ -67,7 +67,7 @@ pub(crate) struct PassingBranch {
     pub replay: String,
 }
 
-/// `diff --output-format json`. Each pair has the first run first.
+/// `diff --output-format json` prints these keys. Each pair has the first run first.
 #[derive(Debug, Serialize)]
 pub(crate) struct DiffOutput {
     /// The number of events that both traces begin with.

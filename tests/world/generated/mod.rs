@@ -5,6 +5,7 @@
 
 mod documentation;
 mod findings;
+mod json_types;
 mod page;
 mod result_keys;
 mod scenarios;
