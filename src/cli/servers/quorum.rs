@@ -61,10 +61,10 @@ struct Start {
 struct Describe {
     #[command(flatten)]
     servers: Servers,
-    /// A short summary of the quorum status and the other provides detailed information about the status of replication.
+    /// A short summary of the quorum status
     #[arg(long)]
     status: bool,
-    /// Violation information about the status of replication
+    /// Detailed information about the status of replication
     #[arg(long)]
     replication: bool,
     /// Human-readable output

@@ -31,8 +31,7 @@ Properties, with their defaults. A node warns of unknown keys.
   controller.listener.names, listener.security.protocol.map
       As in Kafka, but every listener must be PLAINTEXT.
   cluster.id [that of the directory]
-      Any text, a different one for each quorum. Without it, a node can join the wrong quorum and replace all its
-      records.
+      Any text, a different one for each quorum. Without it, an empty node can join the wrong quorum.
   controller.quorum.election.timeout.ms [1000]
       Must be longer than two syncs, or no leader is elected.
   controller.quorum.fetch.timeout.ms [2000]
