@@ -34,6 +34,7 @@ fn a_quorum_names_its_topic_and_keeps_a_cluster_id_of_its_own() {
     assert_ne!(start(&other, &[]).1, id);
     let (told, id) = start(&named, &["--override", "cluster.id=mine", "--override", "kraftbed.topic=events"]);
     assert!(told.ends_with("the only topic is events") && id == "mine", "{told}");
+    assert!(told.contains("node 1 leads in epoch "), "{told}");
     assert_eq!(start(&named, &[]).1, "mine");
 }
 

@@ -141,10 +141,13 @@ pub(crate) fn cluster(cx: &Context<'_>, asked: &DescribeClusterRequest) -> Handl
 }
 
 /// Answers DescribeQuorum. Only the leader knows the positions of the other replicas.
+///
+/// Tools always ask for `__cluster_metadata`, so that name also stands for a topic that `kraftbed.topic` has renamed.
 pub(crate) fn quorum(cx: &Context<'_>, asked: &DescribeQuorumRequest) -> Handled {
     let topics = asked.topics.iter().map(|topic| {
+        let is_our_topic = topic.topic_name == cx.names.topic || topic.topic_name.as_str() == "__cluster_metadata";
         let partitions = topic.partitions.iter().map(|partition| {
-            let is_ours = topic.topic_name == cx.names.topic && partition.partition_index == 0;
+            let is_ours = is_our_topic && partition.partition_index == 0;
             let described = match is_ours {
                 true => quorum_partition(cx),
                 false => quorum_response::PartitionData::default().with_error_code(errors::UNKNOWN_TOPIC_OR_PARTITION),
