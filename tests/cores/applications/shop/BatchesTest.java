@@ -54,6 +54,14 @@ class BatchesTest {
         });
     }
 
+    @KraftbedTest(brokers = 1, seeds = 1)
+    void lacksAPrivilege(Testbed bed) {
+        describe(bed, (connection, values) -> {
+            connection.createStatement().execute("set role pg_monitor");
+            connection.createStatement().execute("delete from stored");
+        });
+    }
+
     private static void ignoreDuplicates(Connection connection, List<String> values, int place) throws SQLException {
         values.add(place, "taken");
         try (PreparedStatement statement = connection.prepareStatement("insert into stored values (?)")) {

@@ -13,6 +13,7 @@ final class Transaction {
     final List<Write> writes = new ArrayList<>();
     /** The number of its statements that a story can tell. */
     int statements;
+    Execution lastTold;
     boolean hasRows;
     /** The server gives an id to a transaction that writes, changes the schema, or locks a row. */
     boolean hasId;

@@ -157,6 +157,7 @@ final class Transcript {
             afterWait() + ": " + running.sql() + result + (isSaid ? "" : "; that " + Writes.inWords(written)));
         running.isTold = true;
         own.statements++;
+        own.lastTold = running;
         own.texts.addAll(running.texts());
         own.hasRows |= kind != Kind.OTHER;
     }
@@ -200,7 +201,7 @@ final class Transcript {
     private void addUnfinished(Transaction own) {
         Execution running = calls.running();
         List<ServerFact.Rows> written = running == null ? List.of() : own.rowsOf(running);
-        if (own.end == ServerFact.Kind.COMMITS && !written.isEmpty() && !own.texts.containsAll(running.texts())) {
+        if (own.end == ServerFact.Kind.COMMITS && !written.isEmpty() && own.lastTold != running) {
             add(Kind.WRITE, running, own, "runs for", " a part of: " + running.sql());
             own.texts.addAll(running.texts());
         }

@@ -50,8 +50,16 @@ final class RecordStory {
         pickNext(all.getFirst(), it -> isCommitted(it) && all.stream().noneMatch(later -> isResponse(later, it)));
     }
 
-    /** If no process has read the record and lived on, this also tells where the partition's next reader begins. */
     List<Event> ofLoss() {
+        // An error that goes on until the end, such as a missing privilege, may stop a later step of the record.
+        Stream<Event> lastingError = all.reversed().stream()
+            .takeWhile(it -> it.millis() > all.getLast().millis() - SOON_MS)
+            .filter(it -> it.fact() instanceof Event.Sql sql && sql.kind() == Event.Sql.Kind.ERROR).limit(1);
+        return Stream.concat(untilLoss().stream(), lastingError).distinct().toList();
+    }
+
+    /** If no process has read the record and lived on, this also tells where the partition's next reader begins. */
+    private List<Event> untilLoss() {
         // The last write is the likeliest to hand the record on, as an insert into an outbox does.
         List.copyOf(picked).reversed().stream().map(new Overtaking(all)::of).filter(it -> !it.isEmpty()).findFirst()
             .ifPresent(picked::addAll);
