@@ -49,7 +49,12 @@ fn the_first_voter_begins_no_second_quorum_on_a_new_disk() {
     lose_disk(&mut quorum, 1);
     use_bootstrap_servers(&quorum, 1, &format!("localhost:{}", quorum.port(1)));
     done(&quorum, 1, STANDALONE);
+    // The others are paused, because a node that hears of them before its first commit gives its log up, and joins them.
+    (2..=3).for_each(|id| quorum.signal(id, "STOP"));
+    let before = quorum.said(1, "stderr").len();
     quorum.launch(1);
+    quorum.wait_for("the first commit", || quorum.said(1, "stderr")[before..].find("this node leads"));
+    (2..=3).for_each(|id| quorum.signal(id, "CONT"));
     assert_eq!(quorum.await_end(1).code(), Some(1));
     await_line(&quorum, 1, "so that clients do not write to two logs");
 }
