@@ -103,8 +103,6 @@ impl<'d> Brief<'d> {
         let waker = pick.waker.map(|waker| format!(", last started or woken by \"{}\",", dump.threads[waker].name));
         let wait = words::wait(dump, thread, self.clock);
         let mut requests = words::requests(thread, self.clock);
-        let is_idle = requests.is_empty() && thread.awaits == Awaited::Sockets && !thread.connections.is_empty();
-        let idle = if is_idle { "; no request is in flight" } else { "" };
         if requests.len() > REQUESTS_MAX {
             let further = requests.split_off(REQUESTS_MAX).len();
             requests[REQUESTS_MAX - 1] += &format!(", and {further} more");
@@ -114,7 +112,7 @@ impl<'d> Brief<'d> {
             None => frames(&thread.stack, if self.shown.is_empty() { FRAMES_OF_FIRST } else { FRAMES_OF_OTHERS }),
         };
         let details = requests.into_iter().chain(frames).map(|line| format!("  {line}"));
-        let first = format!("\"{}\"{} {wait}{idle}", thread.name, waker.unwrap_or_default());
+        let first = format!("\"{}\"{} {wait}", thread.name, waker.unwrap_or_default());
         [first].into_iter().chain(details).collect()
     }
 
