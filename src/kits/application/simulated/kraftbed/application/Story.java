@@ -73,6 +73,9 @@ record Story(List<Event> events, List<Subject> subjects) {
         latest(it -> it.fact() instanceof Event.Trouble).limit(3).forEach(story::add);
         for (Instance process : Run.current().instances.values()) {
             latest(it -> it.process() == process && isAboutInstance(it)).limit(2).forEach(story::add);
+            // A statement that has failed or waited since the last read may be what holds the process up.
+            latest(it -> it.process() == process).takeWhile(it -> !(it.fact() instanceof Event.Read))
+                .filter(Story::isFailureOfSql).limit(1).forEach(story::add);
         }
         return new Story(story, List.of(Subject.partition(partition)));
     }
