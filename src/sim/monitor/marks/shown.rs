@@ -42,7 +42,8 @@ struct Pending {
     /// How far a sync of the file must reach: to its length after the change, or in a tree to the stamp of the change.
     reach: usize,
     is_synced: bool,
-    /// A failed sync has lost these entries. Until the core writes them again, no entry behind them becomes durable.
+    /// A failed sync has lost this change. Until the core writes lost entries again, or finds them at a start, no entry behind them
+    /// becomes durable.
     is_lost: bool,
 }
 
@@ -67,9 +68,12 @@ impl ShownLog {
         let equal = self.marks.iter_from(first).zip(entries).take_while(|(old, new)| old == new).count();
         let cut = self.marks.get(first + equal).map(|mark| mark.base);
         self.shorten(first + equal);
-        self.pending.retain(|pending| !pending.is_lost || first > self.durable);
         self.marks.extend(entries[equal..].iter().copied());
-        self.add(Change::Log(self.marks.len()), holder);
+        let change = Change::Log(self.marks.len());
+        if holder.file.is_some() && first <= self.durable {
+            self.forget_lost(&change);
+        }
+        self.add(change, holder);
         cut
     }
 
@@ -122,7 +126,7 @@ impl ShownLog {
     /// The end of the newest snapshot that survives every power loss that a change of this file survives.
     pub fn covered(&self, file: Option<FileName>) -> Offset {
         let beside = self.pending.iter().filter_map(|pending| match pending.change {
-            Change::Snapshot(end) if file.is_none_or(|file| file == pending.file) => Some(end),
+            Change::Snapshot(end) if !pending.is_lost && file.is_none_or(|file| file == pending.file) => Some(end),
             _ => None,
         });
         beside.fold(self.covered, Offset::max)
@@ -140,7 +144,10 @@ impl ShownLog {
 
     fn lose(&mut self, is_lost: impl Fn(&Pending) -> bool) {
         self.pending.iter_mut().for_each(|pending| pending.is_lost |= is_lost(pending));
-        self.pending.retain(|pending| !pending.is_lost || matches!(pending.change, Change::Log(_)));
+    }
+
+    fn forget_lost(&mut self, kind: &Change) {
+        self.pending.retain(|pending| !(pending.is_lost && pending.change.is_like(kind)));
     }
 
     fn shorten(&mut self, kept: usize) {
@@ -154,6 +161,8 @@ impl ShownLog {
     }
 
     /// A state that a node finds after a kill is as durable as the last write of its kind before. After a power loss it is durable.
+    ///
+    /// If the sync of that write has failed, the state waits for a sync that succeeds.
     fn add(&mut self, change: Change, Holder { file, disk }: Holder<'_>) {
         let last = self.pending.iter().rfind(|pending| pending.change.is_like(&change));
         match (file, last) {
@@ -164,7 +173,11 @@ impl ShownLog {
                 };
                 self.pending.push(Pending { change, file, reach, is_synced: false, is_lost: false });
             }
-            (None, Some(last)) => self.pending.push(Pending { change, ..*last }),
+            (None, Some(last)) => {
+                let found = Pending { change, is_lost: false, ..*last };
+                self.forget_lost(&found.change);
+                self.pending.push(found);
+            }
             (None, None) => self.make_durable(change),
         }
         self.settle(disk);
@@ -226,6 +239,7 @@ mod tests {
     use crate::ids::Epoch;
     use crate::log::file::Directory;
     use crate::scenario::power_loss::PowerLoss;
+    use crate::sim::adapter_protocol::entries::election;
 
     #[derive(Default)]
     struct Node {
@@ -343,5 +357,18 @@ mod tests {
         node.log.lose(|_| true);
         assert_eq!(node.store(0, 2, &[1]).sync(0).durable(), 1);
         assert_eq!(node.store(0, 1, &[1, 1]).sync(0).durable(), 3);
+    }
+
+    #[test]
+    fn a_state_that_a_start_finds_after_a_failed_sync_is_durable_with_the_next_sync() {
+        let (mut node, vote) = (Node::default(), election(Epoch(1), None));
+        node.store(0, 0, &[1]).sync(0).sync_names().store(0, 1, &[1]);
+        node.log.vote(vote.clone(), Holder { file: Some(FileName::Numbered(0)), disk: &node.disk });
+        node.log.lose(|_| true);
+        let found = Holder { file: None, disk: &node.disk };
+        node.log.write(Offset::ZERO, &marks(0, &[1, 1]), found);
+        node.log.vote(vote, found);
+        assert_eq!((node.durable(), node.log.vote.is_some()), (1, false));
+        assert_eq!((node.sync(0).durable(), node.log.vote.is_some()), (2, true));
     }
 }
