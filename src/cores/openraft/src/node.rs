@@ -69,8 +69,14 @@ impl Core for Node {
         let (election_timeout, takes_snapshots) = (start.election_timeout(), start.is_on("snapshots"));
         let keeps_lone_leader = start.is_on(cures::KEEP_LONE_LEADER);
         let promises_handover = start.is_on("best_successor");
-        let stray_calls =
-            StrayCalls { raft: raft.clone(), election_timeout, takes_snapshots, keeps_lone_leader, promises_handover };
+        let stray_calls = StrayCalls {
+            raft: raft.clone(),
+            store: store.clone(),
+            election_timeout,
+            takes_snapshots,
+            keeps_lone_leader,
+            promises_handover,
+        };
         let mut node = Self {
             id: start.node,
             syncs_after_snapshot: start.is_on(cures::SYNC_AFTER_SNAPSHOT),

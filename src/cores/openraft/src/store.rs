@@ -186,6 +186,10 @@ impl Store {
         });
     }
 
+    pub fn is_follower(&self) -> bool {
+        self.role == Role::Follower
+    }
+
     pub fn last_as_leader(&self) -> Option<LogId> {
         self.log.last().filter(|_| self.role == Role::Leader)
     }

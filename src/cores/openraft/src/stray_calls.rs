@@ -15,11 +15,13 @@ use tokio::time::sleep;
 use crate::cures;
 use crate::network::Request;
 use crate::open_calls::must_return;
+use crate::store::SharedStore;
 use crate::types::{FIRST_ADDRESS, Raft, Types};
 
 #[derive(Clone)]
 pub struct StrayCalls {
     pub raft: Raft,
+    pub store: SharedStore,
     pub election_timeout: Duration,
     pub takes_snapshots: bool,
     pub keeps_lone_leader: bool,
@@ -68,7 +70,8 @@ impl StrayCalls {
             5 => trigger.reset_backoff(fastrand::bool().then(|| self.any_node())).await?,
             6 => _ = trigger.allow_next_revert(&self.any_node(), fastrand::bool()).await?,
             7 => trigger.refresh_server_state(None, None).await?,
-            8 if follows => self.transfer().await,
+            // A candidate may lead by the time it takes the call, and would then resign unasked.
+            8 if self.store.lock().is_follower() => self.transfer().await,
             // On a leader, a change of members would write an entry, and the cluster would never be idle.
             // Leaders make them in `needless_changes`.
             9 if follows => _ = raft.add_learner(node, FIRST_ADDRESS, fastrand::bool()).await,
