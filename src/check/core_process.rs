@@ -61,12 +61,17 @@ impl CoreProcess {
         places(sound & !self.sound).for_each(|peer| *of_node(&mut self.sound_since, peer) = step.clock);
         (self.step, self.sound, self.reliable) = (*step, sound, self.reliable & sound);
         if let Some(message) = step.message.filter(|it| it.epoch.is_some() && it.ok != Some(false))
-            && sound >> message.peer & 1 == 1
-            && step.clock.since(self.sound_since[message.peer]) >= step.leader_timeout * RECOVERY_TIMEOUTS
+            && self.has_recovered_with(message.peer)
         {
             self.reliable |= 1 << message.peer;
         }
         is_held_up
+    }
+
+    /// Whether the last fault on the two nodes or between them was at least two timeouts before the last step.
+    fn has_recovered_with(&self, peer: usize) -> bool {
+        self.sound >> peer & 1 == 1
+            && self.step.clock.since(self.sound_since[peer]) >= self.step.leader_timeout * RECOVERY_TIMEOUTS
     }
 
     /// Whether it was held up directly before its last step.
@@ -105,6 +110,11 @@ impl CoreNode<'_> {
     /// Whether the core gets every message of this peer that reaches the node, and can send to the peer at any time.
     pub fn relies_on(&self, peer: usize) -> bool {
         !self.has_timeouts || self.process.reliable >> peer & 1 == 1
+    }
+
+    /// Whether a recent fault may have made the core's calls to this peer time out.
+    pub fn may_have_lost(&self, peer: usize) -> bool {
+        self.has_timeouts && !self.process.has_recovered_with(peer)
     }
 
     /// Whether the process has lately been kept from running, so that its timers may have expired unseen.

@@ -8,7 +8,8 @@
 //! | a library's candidate | a vote request to each voter | a quarter of an election timeout |
 //!
 //! A leader owes nothing while it hands its role over. It may also fall silent when it has lost the majority, so that the others
-//! elect another. A candidate whose calls can fail unseen is not judged, because it may have taken a dead connection.
+//! elect another. That silence may outlast the fault, and ends with the leader's next message. A candidate whose calls can fail
+//! unseen is not judged, because it may have taken a dead connection.
 
 use std::time::Duration;
 
@@ -27,6 +28,8 @@ use crate::raft::view::RoleKind;
 pub(super) struct Followers {
     role: Option<(RoleKind, Epoch)>,
     is_leaving: bool,
+    /// Whether faults may have cost a library's leader the majority since its last message.
+    may_be_silent: bool,
     /// By dense number.
     peers: Vec<Peer>,
 }
@@ -61,6 +64,7 @@ impl Followers {
         }
         let ObservedEvent::Sends(message) = seen.observation.what else { return self.on_step(seen, &core) };
         self.is_leaving |= message.kind == MessageKind::TransferRequest;
+        self.may_be_silent &= !message.may_be_of_leader();
         let peer = of_node(&mut self.peers, message.peer);
         peer.waits_since = None;
         peer.sent_at = if message.may_be_of_leader() { core.step.running } else { peer.sent_at };
@@ -81,8 +85,13 @@ impl Followers {
         self.peers.iter_mut().enumerate().for_each(|(node, peer)| peer.has_accepted &= core.relies_on(node));
         let is_reliable =
             |voter: ReplicaKey| (voter.admits(core.state.key) || core.relies_on(node_of(voter))).then_some(());
+        let is_kept =
+            |voter: ReplicaKey| (voter.admits(core.state.key) || !core.may_have_lost(node_of(voter))).then_some(());
+        if is_leader && !is_fetched && !self.may_be_silent {
+            self.may_be_silent = reached_by_majorities(core.mirror.majorities(), is_kept).is_none();
+        }
         let is_due = match is_leader {
-            true => reached_by_majorities(core.mirror.majorities(), is_reliable).is_some(),
+            true => !self.may_be_silent && reached_by_majorities(core.mirror.majorities(), is_reliable).is_some(),
             false => !core.has_timeouts(),
         };
         let mut found = None;
@@ -156,6 +165,20 @@ mod tests {
     fn a_leader_sends_to_every_voter() {
         leads(&[heartbeat(1), heartbeat(2)], 3).unwrap();
         assert!(leads(&[heartbeat(1)], 3).unwrap_err().message.contains("has sent nothing to voter 2"));
+    }
+
+    #[test]
+    fn a_leader_that_has_lost_the_majority_owes_nothing_until_it_sends_again() {
+        let new_stage = || library(RequestsAreTimely::default());
+        Allowance::LostCall.still_reports("voter_left_out", new_stage, |stage, variant| {
+            stage.runs_until(0, 50)?;
+            stage.gets(0, 200, accepts(1, 3))?;
+            if variant.pick(false, true) {
+                stage.sends(0, heartbeat(2))?;
+            }
+            stage.runs_until(0, 250)?;
+            stage.runs_until(0, 400)
+        });
     }
 
     #[test]
