@@ -57,8 +57,9 @@ class BatchesTest {
     @KraftbedTest(brokers = 1, seeds = 1)
     void lacksAPrivilege(Testbed bed) {
         describe(bed, (connection, values) -> {
-            connection.createStatement().execute("set role pg_monitor");
-            connection.createStatement().execute("delete from stored");
+            try (Connection guest = DriverManager.getConnection("jdbc:postgresql://db/db?user=guest")) {
+                guest.createStatement().execute("delete from stored");
+            }
         });
     }
 
@@ -80,7 +81,7 @@ class BatchesTest {
     private static void describe(Testbed bed, Store store) {
         var database = bed.postgres("db").setUp("""
             create table stored (value text primary key); insert into stored values ('taken');
-            create table copies (value text);
+            create table copies (value text); create role guest login;
             create function copy_all(text[]) returns void as 'insert into copies select unnest($1)' language sql""");
         bed.application("Store", () -> serve(database.url(), store)).instances(1);
         bed.patience(Duration.ofSeconds(10));

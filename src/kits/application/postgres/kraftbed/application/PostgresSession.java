@@ -115,6 +115,7 @@ final class PostgresSession {
         mayLackRole = server.roles() != Run.Roles.OF_TEST || role.equals(System.getProperty("user.name"));
         server.send(number, WireMessage.startup(parameters, role));
         mayLackRole = false;
+        transcript.loginRole = lacksRole ? SUPERUSER : role;
         if (lacksRole) {
             server.open(number, this);
             server.send(number, WireMessage.startup(parameters, SUPERUSER));

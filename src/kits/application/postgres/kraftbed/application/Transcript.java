@@ -21,6 +21,8 @@ final class Transcript {
     private static final Set<String> CONTROL = Set.of("BEGIN", "START", "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE");
 
     final Calls calls = new Calls();
+    /** An error names this role, because a missing privilege can look like a missing table. */
+    String loginRole = SqlDatabase.SUPERUSER;
     /** Null if no story tells of this connection. */
     private final Instance client;
     private final List<Sentence> untold = new ArrayList<>();
@@ -172,9 +174,11 @@ final class Transcript {
         String ofSkipped = skipped.isEmpty() ? "" : skipped.size() == 1
             ? "; it skips the last statement of the call, " + skipped.getFirst().sql()
             : "; it skips the " + skipped.size() + " later statements of the call, up to " + skipped.getLast().sql();
+        String ofRole = loginRole.equals(SqlDatabase.SUPERUSER) ? "" : "; the client has logged in as " + loginRole;
         Event.Sql fact = new Event.Sql(Kind.ERROR, running == null ? "" : running.table(), texts, own);
         untold.add(running == null ? new Sentence(fact, "answers", " with " + error)
-            : new Sentence(fact, "refuses for", afterWait() + ": " + running.sql() + " → " + error + ofSkipped));
+            : new Sentence(fact, "refuses for",
+                afterWait() + ": " + running.sql() + " → " + error + ofSkipped + ofRole));
         own.error = own.error == null ? error : own.error;
         own.texts.addAll(texts);
     }
