@@ -59,10 +59,12 @@ impl RaftLogStorage<Types> for LogStore {
         self.change_durably(Change::Truncate { end: last.next_index() }).await
     }
 
+    /// The entries are gone before the sync, and a follower that needs them gets a snapshot from then on.
     async fn purge(&mut self, last: LogId) -> io::Result<()> {
-        self.change_durably(Change::Purge { last }).await?;
+        self.store.lock().change(Change::Purge { last })?;
         facts::cleaned(last.index + 1);
-        Ok(())
+        let synced = self.store.lock().log_file.try_sync();
+        synced.await
     }
 
     /// Saving is optional, and the record becomes durable with the next sync.
