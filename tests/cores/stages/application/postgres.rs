@@ -43,7 +43,10 @@ fn a_story_shows_the_whole_call_of_its_record() {
             ["('taken') → error 23505", "it skips the", "insert into stored values ('value-"],
         ),
         ("insertsAnArrayTwiceThroughAFunction", ["runs and commits", "copy_all('{value-", "into copies"]),
-        ("lacksAPrivilege", ["refuses for n1: delete from stored", "error 42501", "has logged in as guest"]),
+        (
+            "lacksAPrivilege",
+            ["refuses for n1: delete from stored", "error 42501, permission denied", "has logged in as guest"],
+        ),
         ("waitsForItsOwnLock", ["wait in: insert into stored", "another transaction is open", "catches up"]),
     ] {
         fails_with(&project, &format!("BatchesTest#{test}"), &[ONE_JVM], &words);
