@@ -5,7 +5,8 @@
 //!
 //! kraftbed's own node commits in the step that makes the majority. Another core has a twentieth of an election timeout of
 //! [running time](crate::check::core_step), and only the acknowledgements of [reliable](crate::check::core_process) peers count.
-//! If its calls time out, it may also ignore the responses to entries that it sends again.
+//! If its calls time out, it may also ignore a response that is late, that overtakes an earlier one, or that confirms entries which
+//! it has sent again.
 //!
 //! A Fetch counts only after a record of the leader's own epoch, because such a Fetch cannot diverge. One below the start of the log
 //! gets a snapshot, and does not count (R15).
@@ -16,6 +17,7 @@ use std::time::Duration;
 
 use crate::check::allowances::Allowance;
 use crate::check::core_process::node_of;
+use crate::check::core_step::CoreStep;
 use crate::check::deliveries::Content;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
@@ -26,6 +28,7 @@ use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
+use crate::time::Instant;
 
 #[derive(Debug, Default)]
 pub(crate) struct CommitsArePrompt {
@@ -49,11 +52,20 @@ struct Leadership {
 }
 
 /// The appends to one peer.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Debug, Default)]
 struct SentEntries {
     end: Offset,
-    /// The end of the entries that it has sent more than once.
-    repeated_end: Offset,
+    /// The end of the entries whose calls the leader may have given up.
+    doubtful_end: Offset,
+    /// The calls of the last election timeout that have no acknowledgement yet.
+    open: Vec<Call>,
+}
+
+/// An append with entries.
+#[derive(Clone, Copy, Debug)]
+struct Call {
+    end: Offset,
+    sent_at: Instant,
 }
 
 impl BuiltIn for CommitsArePrompt {
@@ -84,12 +96,13 @@ impl BuiltIn for CommitsArePrompt {
             ObservedEvent::CoreStep(step) => {
                 let missed = leadership.on_core_step(seen);
                 let message = step.message.as_ref();
+                leadership.on_response(leader, step);
                 self.acknowledgements += u64::from(message.is_some_and(|it| leadership.on_message(leader, it)));
                 missed.map_or(Ok(()), |kind| self.doubted(seen, kind))
             }
             ObservedEvent::Sends(message) => {
-                if seen.core_node().is_some_and(|core| core.has_timeouts()) {
-                    leadership.on_sent(message);
+                if let Some(core) = seen.core_node().filter(|core| core.has_timeouts()) {
+                    leadership.on_sent(core.step, message);
                 }
                 Ok(())
             }
@@ -130,10 +143,10 @@ impl Leadership {
 
     /// Returns whether the message is an acknowledgement.
     fn on_message(&mut self, leader: &State, message: &RaftMessage) -> bool {
-        let repeated_end = self.sent.get(message.peer).map(|sent| sent.repeated_end);
+        let doubtful_end = self.sent.get(message.peer).map(|sent| sent.doubtful_end);
         let known = of_node(&mut self.acknowledged, message.peer);
         let end = message.acknowledged(leader.epoch).filter(|end| (leader.log_start..=leader.log_end).contains(end));
-        let end = end.filter(|end| Some(*end) > repeated_end);
+        let end = end.filter(|end| Some(*end) > doubtful_end);
         // A Fetch takes back what the voter said before, because the voter may have lost its disk.
         if message.kind == MessageKind::Fetch && message.epoch == Some(leader.epoch) {
             *known = Offset::ZERO;
@@ -142,16 +155,34 @@ impl Leadership {
         end.is_some()
     }
 
-    fn on_sent(&mut self, message: &RaftMessage) {
+    fn on_sent(&mut self, step: &CoreStep, message: &RaftMessage) {
         let Content::Entries(entries) = message.content() else { return };
         let sent = of_node(&mut self.sent, message.peer);
         if entries.from < entries.end.min(sent.end) {
-            sent.repeated_end = sent.repeated_end.max(entries.end.min(sent.end));
+            sent.doubtful_end = sent.doubtful_end.max(entries.end.min(sent.end));
             // The response to the first call may have come after the leader has given that call up.
             let known = of_node(&mut self.acknowledged, message.peer);
             *known = entries.from.min(*known);
         }
         sent.end = sent.end.max(entries.end);
+        sent.open.retain(|call| step.clock.since(call.sent_at) < step.election_timeout);
+        if entries.from < entries.end {
+            sent.open.push(Call { end: entries.end, sent_at: step.clock });
+        }
+    }
+
+    /// A leader reads the responses of a pipeline in the order of its calls. If one call times out, it gives up all later ones.
+    fn on_response(&mut self, leader: &State, step: &CoreStep) {
+        let Some(message) = step.message else { return };
+        let (Some(end), Some(sent)) = (message.acknowledged(leader.epoch), self.sent.get_mut(message.peer)) else {
+            return;
+        };
+        let Some(place) = sent.open.iter().position(|call| call.end == end) else { return };
+        let is_late = step.clock.since(sent.open.remove(place).sent_at) > step.election_timeout / CALL_TIMEOUT_DIVISOR;
+        let has_overtaken = sent.open.iter().any(|call| call.end < end);
+        if is_late || has_overtaken {
+            sent.doubtful_end = sent.end;
+        }
     }
 
     /// Judges the steps of another core up to this one.
@@ -200,6 +231,8 @@ impl Leadership {
 
 /// A library may commit a millisecond after its step. A longer wait would end with the next append in most runs.
 const SLACK_DIVISOR: u32 = 20;
+/// By default, openraft gives a call up after a sixth of an election timeout, rounded down to milliseconds.
+const CALL_TIMEOUT_DIVISOR: u32 = 7;
 
 #[cfg(test)]
 mod tests {
@@ -259,15 +292,37 @@ mod tests {
             stage.runs_until(0, 300)
         });
         Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
-            stage.sends(0, appends(1, 2..variant.pick(4, 3)))?;
+            stage.runs_until(0, 999)?;
+            stage.sends(0, appends(1, variant.pick(2..4, 3..3)))?;
             stage.sends(0, appends(1, 3..4))?;
             stage.gets(0, 1000, accepts(1, 4))?;
             stage.runs_until(0, 1100)
         });
         Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
+            stage.runs_until(0, 999)?;
             stage.sends(0, appends(1, 3..4))?;
             stage.gets(0, 1000, accepts(1, 4))?;
             stage.sends(0, appends(1, variant.pick(3, 4)..4))?;
+            stage.runs_until(0, 1100)
+        });
+    }
+
+    #[test]
+    fn a_core_whose_calls_time_out_may_ignore_a_late_or_an_overtaking_response() {
+        Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
+            stage.runs_until(0, variant.pick(985, 986))?;
+            stage.sends(0, appends(1, 3..4))?;
+            stage.gets(0, 1000, accepts(1, 4))?;
+            stage.runs_until(0, 1100)
+        });
+        Allowance::LostCall.still_reports("commit_missed", appended, |stage, variant| {
+            stage.runs_until(0, 999)?;
+            stage.sends(0, appends(1, 2..3))?;
+            stage.sends(0, appends(1, 3..4))?;
+            if variant.pick(false, true) {
+                stage.gets(0, 1000, accepts(1, 3))?;
+            }
+            stage.gets(0, 1000, accepts(1, 4))?;
             stage.runs_until(0, 1100)
         });
     }

@@ -59,9 +59,9 @@ func (n *node) strayCall() {
 func (n *node) needlessCall(status raft.BasicStatus) {
 	switch n.random.Uint64() % 6 {
 	case 0:
-		_ = n.core.ProposeConfChange(n.needlessChange()) // A node without a leader refuses.
+		_ = n.core.ProposeConfChange(n.needlessChange(status)) // A node without a leader refuses.
 	case 1:
-		n.proposeBatch(status.ID)
+		n.proposeBatch(status)
 	case 2:
 		n.core.TransferLeader(stranger)
 	case 3:
@@ -74,11 +74,15 @@ func (n *node) needlessCall(status raft.BasicStatus) {
 }
 
 // needlessChange may be the end of a joint configuration, which a leader must drop unless it has such a configuration.
-func (n *node) needlessChange() pb.ConfChangeI {
+func (n *node) needlessChange(status raft.BasicStatus) pb.ConfChangeI {
 	changes := []change{
 		newChange(pb.ConfChangeUpdateNode, 1+n.random.Uint64()%idsMax),
 		newChange(pb.ConfChangeRemoveNode, stranger),
 		newChange(pb.ConfChangeRemoveNode, raft.None), // As etcd cancels a change.
+	}
+	// Only a leader knows that a voter is still one: it refuses this change until it has applied all earlier ones.
+	if voters := n.members.Voters; status.RaftState == raft.StateLeader {
+		changes = append(changes, newChange(pb.ConfChangeAddNode, voters[n.random.Uint64()%uint64(len(voters))]))
 	}
 	switch one := changes[n.random.Uint64()%uint64(len(changes))]; n.random.Uint64() % 3 {
 	case 0:
@@ -91,17 +95,18 @@ func (n *node) needlessChange() pb.ConfChangeI {
 }
 
 // proposeBatch proposes several entries in one message, like CockroachDB. The leader may take only the first change among them.
-func (n *node) proposeBatch(id uint64) {
+func (n *node) proposeBatch(status raft.BasicStatus) {
 	entries := make([]entry, 2+n.random.Uint64()%3)
 	for i := range entries {
 		entries[i] = pass(&pb.Entry{})
 		if n.draws(2) {
-			kind, data, err := pb.MarshalConfChange(n.needlessChange())
+			kind, data, err := pb.MarshalConfChange(n.needlessChange(status))
 			check(err)
 			entries[i] = pass(&pb.Entry{Type: set(kind), Data: data})
 		}
 	}
-	_ = n.core.Step(pass(&pb.Message{Type: set(pb.MsgProp), From: set(id), Entries: entries})) // A node without a leader refuses.
+	proposal := pass(&pb.Message{Type: set(pb.MsgProp), From: set(status.ID), Entries: entries})
+	_ = n.core.Step(proposal) // A node without a leader refuses.
 }
 
 // sendUnaskedSnapshot acts like CockroachDB, which also sends snapshots that the core has not asked for. So they reach nodes that

@@ -96,9 +96,10 @@ pub fn skips_transfer(raft: &Raft) -> bool {
 /// Returns whether it has done so. It waits for their answers no longer than the lease lasts.
 pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Duration) -> bool {
     let (leader, metrics) = (*raft.node_id(), raft.metrics().borrow_watched().clone());
-    let silence = |metrics: &RaftMetrics<Types>, voter: NodeId| match voter == leader {
-        true => Some(Duration::ZERO),
-        false => metrics.heartbeat.as_ref()?.get(&voter)?.as_ref().map(|answered| answered.elapsed()),
+    // A leader that has left the cluster and returns is unheard too, until another node answers it.
+    let silence = |metrics: &RaftMetrics<Types>, voter: NodeId| {
+        let answered = metrics.heartbeat.as_ref()?.get(&voter)?.as_ref()?;
+        Some(if voter == leader { Duration::ZERO } else { answered.elapsed() })
     };
     let unheard = Vec::from_iter(voters.iter().copied().filter(|voter| silence(&metrics, *voter).is_none()));
     let heard = voters.iter().filter(|voter| silence(&metrics, **voter).is_some_and(|it| it < lease)).count();
