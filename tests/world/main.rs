@@ -13,6 +13,7 @@ mod compare;
 mod conflicts;
 mod core_log;
 mod core_settings;
+mod core_shutdown;
 mod core_snapshots;
 mod crashes;
 mod decisions;

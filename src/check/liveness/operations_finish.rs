@@ -139,6 +139,27 @@ mod tests {
     }
 
     #[test]
+    fn a_read_may_wait_while_a_majority_copies_the_entries_before_it() {
+        let waits_until = |end_of_timeouts| {
+            let mut stage = Stage::led(OperationsFinish::default());
+            stage.has_promised(0, prompt());
+            stage.node(0).write(&[mark(3, 4, 2)]).sync();
+            stage.step(0)?;
+            stage.see(0, ObservedEvent::ReadArrived)?;
+            stage.node(0).write(&[mark(4, 5, 2)]).sync();
+            stage.step(0)?;
+            for (offset, timeouts) in [(3, 1..5), (4, 5..8)] {
+                wait(&mut stage, timeouts, 1, 0b111)?;
+                stage.node(1).write(&[mark(offset, offset + 1, 2)]).sync();
+                stage.step(1)?;
+            }
+            wait(&mut stage, 8..end_of_timeouts, 1, 0b111)
+        };
+        waits_until(12).expect("the wait has begun anew at the fifth timeout");
+        waits_until(13).expect_err("an entry behind the read is no reason to wait");
+    }
+
+    #[test]
     fn a_read_may_be_refused_and_may_be_dropped_before_the_first_commit() {
         let mut stage = reading();
         stage.see(0, ObservedEvent::ReadRefused { arrived_at: stage.at }).unwrap();

@@ -38,7 +38,6 @@ use litemap::LiteMap;
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::raft_message::{MessageKind, RaftMessage};
 use crate::check::step::{NEVER, Outbound, StepInput};
 use crate::check::timing::timers_are_kept::turns::Turns;
 use crate::check::{
@@ -165,7 +164,9 @@ impl BuiltIn for TimersAreKept {
 
 impl TimersAreKept {
     fn observe_core(&mut self, seen: &Seen<'_>) -> Result<(), Violation> {
-        if let ObservedEvent::Sends(order @ RaftMessage { kind: MessageKind::TimeoutNow, .. }) = seen.observation.what {
+        if let ObservedEvent::Sends(order) = seen.observation.what
+            && campaigns::is_order_of_sender(order)
+        {
             of_node(&mut self.cores, order.peer).1.release(seen.state().map(|leader| leader.epoch));
         }
         let process = of_node(&mut self.cores, seen.observation.node);

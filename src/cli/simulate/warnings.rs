@@ -43,7 +43,9 @@ pub(super) fn say_all(all: &WarningsKey, runs_of: &BTreeMap<&str, u64>, detail: 
     })?;
     match all.warnings.is_empty() {
         true => Ok(()),
-        false => say("these warnings break no promise; each replay line makes one of them fail, to show its story"),
+        false => say(
+            "a warning fails no run, but may be the cause of a failure; its replay line makes it fail, to show its story",
+        ),
     }
 }
 

@@ -19,6 +19,7 @@ var (
 	abandonBufferedCalls  = newCure("abandon_buffered_calls", "buffered_call_outlives_shutdown")
 	clearOldCandidate     = newCure("clear_old_candidate", "torn_vote_skips_log_check")
 	commitOnlyMatched     = newCure("commit_only_matched", "commit_passes_matched_entries")
+	drainOldSnapshot      = newCure("drain_old_snapshot", "old_snapshot_blocks_leader")
 	dropConflictingLog    = newCure("drop_conflicting_log", "install_keeps_conflicting_log")
 	dropLateVote          = newCure("drop_late_vote", "late_vote_elects_second_leader")
 	dropOldRefusal        = newCure("drop_old_refusal", "old_verify_deposes_leader")

@@ -58,19 +58,19 @@ func (s *server) stopUsingUpTerms(voter int, term uint64) {
 	}
 }
 
-// forgetLeaderOfTransfer acts at a candidate that still names the leader which asked it to take over.
+// forgetLeaderOfTransfer acts at a candidate that still names a leader, because a transfer has made it campaign.
 func (s *server) forgetLeaderOfTransfer(rival *raft.RPCHeader) {
-	if s.raft.State() != raft.Candidate || s.transferFrom == "" || s.transferFrom == raft.ServerID(rival.ID) {
+	if s.raft.State() != raft.Candidate || !s.hasGotTransfer {
 		return
 	}
-	if leader := field[raft.ServerID](s.raft, "leaderID"); *leader == s.transferFrom &&
+	if leader := field[raft.ServerID](s.raft, "leaderID"); *leader != "" && *leader != raft.ServerID(rival.ID) &&
 		s.store.cures(forgetOldLeader, "refuse another candidate, because it still names the leader %s", *leader) {
 		*leader, *field[raft.ServerAddress](s.raft, "leaderAddr") = "", ""
 	}
 }
 
 func (s *server) beforeTimeoutNow(request *raft.TimeoutNowRequest) {
-	s.transferFrom = raft.ServerID(request.ID)
+	s.hasGotTransfer = true
 	if !slices.Contains(s.voters(), s.node.ID) && s.store.cures(refuseLateTransfer, "campaign, although it is no voter") {
 		// The library answers such a version with an error.
 		request.ProtocolVersion = raft.ProtocolVersionMax + 1

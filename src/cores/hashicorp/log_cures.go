@@ -113,6 +113,21 @@ func (s *server) skipsOlderSnapshot(rpc raft.RPC) bool {
 	return true
 }
 
+// drainsOldSnapshot keeps the stream of a former leader's snapshot away from a leader's main goroutine.
+func (s *server) drainsOldSnapshot(rpc raft.RPC) bool {
+	request, is := rpc.Command.(*raft.InstallSnapshotRequest)
+	term := s.raft.CurrentTerm()
+	if !is || s.raft.State() != raft.Leader || request.Term >= term ||
+		!s.store.cures(drainOldSnapshot, "commit nothing until a snapshot of epoch %d has arrived whole", request.Term) {
+		return false
+	}
+	go func() {
+		_, err := io.Copy(io.Discard, rpc.Reader)
+		rpc.Respond(&raft.InstallSnapshotResponse{Term: term}, err)
+	}()
+	return true
+}
+
 func (s *server) refusesOlderSnapshot(index uint64) bool {
 	committed := max(s.raft.CommitIndex(), s.store.newestSnapshot().Index)
 	return index < committed &&

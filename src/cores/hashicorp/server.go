@@ -38,8 +38,8 @@ type server struct {
 	lostVerifyTerms []uint64
 	openEntries     int // The appends and barriers of clients.
 
-	unfinishedTransfers int           // They have failed, or not returned.
-	transferFrom        raft.ServerID // The last leader that has asked this node to take over.
+	unfinishedTransfers int  // They have failed, or not returned.
+	hasGotTransfer      bool // Whether a leader has asked this node to take over.
 
 	moment    moment
 	answers   map[int]answer

@@ -34,7 +34,7 @@ func newTransport(s *server, logger hclog.Logger) *transport {
 	t := &transport{network, s}
 	go func() {
 		for rpc := range network.Consumer() {
-			if !s.skipsOlderSnapshot(rpc) {
+			if !s.skipsOlderSnapshot(rpc) && !s.drainsOldSnapshot(rpc) {
 				s.loop.offer(rpc)
 			}
 		}

@@ -161,9 +161,9 @@ pub(crate) struct PeerLinks {
 pub struct Peer {
     /// Its number.
     pub connection: ConnectionId,
-    /// Whether it stands.
-    pub is_open: bool,
-    /// Messages that wait until it does.
+    /// When the process began to connect, until the connection stands.
+    pub connecting_since: Option<Instant>,
+    /// Messages that wait for the connection.
     pub waiting: Vec<Bytes>,
 }
 

@@ -11,6 +11,7 @@
 //! | `ticks_without_progress` | 1,000 ticks in a row that have outputs and ask for the next tick at once |
 //! | `idle_ticks` | 1,000 such ticks without outputs. Fewer are reported at the end of the run |
 //! | `too_many_steps` | 50,000 messages to one node within a second, and a few for each operation and each committed batch |
+//! | `task_spins` | One step that never ends. The adapter's kit notices it, and names the place in the code |
 //!
 //! Exchanges are followed only in worlds with another core. `requests_keep_rules` judges the pauses of kraftbed's own nodes. The
 //! limit of steps holds for all nodes.

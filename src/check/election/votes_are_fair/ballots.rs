@@ -113,12 +113,16 @@ impl VotesAreFair {
     }
 
     /// Drops the requests that are no longer recent. One without a response needs the reason of a refusal, unless
-    /// it may have come on a dead connection.
+    /// it may have come on a dead connection. Without declared habits, that needs a recent fault.
     fn judge_silence(&self, seen: &Seen<'_>, core: &CoreNode<'_>, recent: &mut Vec<Ballot>) -> Result<(), Violation> {
         let owed = core.step.prompt();
         let is_excused = |it: &Ballot| {
             let is_in_lease = it.may_be_in_lease && seen.allows(Allowance::RefusalInLease);
-            it.is_answered || it.if_refused.is_none() || is_in_lease || core.has_timeouts()
+            let may_be_lost = match seen.allows(Allowance::UndeclaredHabit) {
+                true => !core.relies_on(it.candidate),
+                false => core.has_timeouts(),
+            };
+            it.is_answered || it.if_refused.is_none() || is_in_lease || may_be_lost
         };
         let overdue = recent.extract_if(.., |it| core.ran_since(it.since) > owed);
         let Some(Ballot { candidate, asked, .. }) = overdue.filter(|it| !is_excused(it)).last() else { return Ok(()) };
@@ -142,6 +146,8 @@ fn request_of(message: &RaftMessage) -> Option<VoteRequest> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::allowances::{Allowances, Habits};
+    use crate::check::core_step::Promises;
     use crate::check::fixture::library::{asks, library, votes};
     use crate::check::fixture::{Stage, key};
 
@@ -180,6 +186,20 @@ mod tests {
         let mut stage = stage();
         stage.gets(1, 1000, asks(2, 5, (3, 2))).unwrap();
         assert!(stage.runs_until(1, 1026).unwrap_err().message.contains("has not answered within 25ms"));
+    }
+
+    #[test]
+    fn an_ignored_request_is_a_warning_although_calls_may_time_out_without_declared_habits() {
+        let warns_at = |millis| {
+            let mut stage = stage();
+            let habits = Habits { are_unknown: true, calls_time_out: true, ..Habits::default() };
+            stage.judge.note_foreign(1, Allowances { habits, ..Allowances::default() }, Promises::default());
+            stage.gets(1, millis, asks(2, 5, (3, 2))).unwrap();
+            stage.runs_until(1, millis + 26).unwrap();
+            stage.judge.warnings.first().is_some()
+        };
+        assert!(warns_at(1000));
+        assert!(!warns_at(100), "the nodes have started less than two timeouts ago");
     }
 
     #[test]

@@ -2,7 +2,8 @@
 //!
 //! Only reads count that reach a leader after its first commit in its epoch: Raft lets a node drop the others. A read waits in
 //! [running time](crate::check::core_step), and only while a majority of the voters is free of faults and has recently sent the
-//! leader a message. Any interruption begins the wait anew.
+//! leader a message. Any interruption begins the wait anew. So does each step of a majority towards the entries before the read,
+//! because a read may go through the log.
 
 use std::time::Duration;
 
@@ -22,6 +23,8 @@ pub(super) struct OpenReads {
     epoch: Epoch,
     /// The running time at the last step.
     running: Duration,
+    /// The end of the log that a majority had at the last step. It is kept only while reads are open.
+    copied_end: Offset,
     /// The oldest first.
     reads: Vec<Read>,
 }
@@ -29,6 +32,8 @@ pub(super) struct OpenReads {
 #[derive(Clone, Copy, Debug)]
 struct Read {
     arrived_at: Instant,
+    /// The end of the leader's log at that time.
+    log_end: Offset,
     /// The running time at which its wait began.
     since: Duration,
 }
@@ -43,8 +48,9 @@ impl OpenReads {
         match seen.observation.what {
             ObservedEvent::CoreStep(step) => return self.on_step(seen, mirror, step),
             ObservedEvent::ReadArrived => {
-                self.epoch = leader.filter(|leader| has_committed(seen, leader))?.epoch;
-                self.reads.push(Read { arrived_at: seen.observation.at, since: self.running });
+                let State { epoch, log_end, .. } = leader.filter(|leader| has_committed(seen, leader))?;
+                (self.epoch, self.copied_end) = (epoch, copied_end(seen, mirror));
+                self.reads.push(Read { arrived_at: seen.observation.at, log_end, since: self.running });
             }
             ObservedEvent::ReadAnswered { arrived_at } | ObservedEvent::ReadRefused { arrived_at } => {
                 self.reads.remove(self.reads.iter().position(|read| read.arrived_at == arrived_at)?);
@@ -55,13 +61,21 @@ impl OpenReads {
     }
 
     fn on_step(&mut self, seen: &Seen<'_>, mirror: &Mirror, step: &CoreStep) -> Option<Kind> {
-        let (before, oldest) = (std::mem::replace(&mut self.running, step.running), *self.reads.first()?);
+        let before = std::mem::replace(&mut self.running, step.running);
+        if self.reads.is_empty() {
+            return None;
+        }
+        let copied_before = std::mem::replace(&mut self.copied_end, copied_end(seen, mirror));
+        if self.copied_end > copied_before {
+            let behind_entries = self.reads.iter_mut().filter(|read| read.log_end > copied_before);
+            behind_entries.for_each(|read| read.since = step.running);
+        }
         if !reaches_majority(seen, mirror, step) {
             self.reads.iter_mut().for_each(|read| read.since = step.running);
             return None;
         }
         // The step that begins now may answer the read, so only the time up to the last one counts.
-        let owed = step.election_timeout * READ_TIMEOUTS;
+        let (oldest, owed) = (self.reads[0], step.election_timeout * READ_TIMEOUTS);
         let waited = seen.observation.at.since(oldest.arrived_at);
         (before > oldest.since + owed).then_some(Kind::ReadUnanswered { epoch: self.epoch, waited, owed })
     }
@@ -71,6 +85,12 @@ impl OpenReads {
 fn has_committed(seen: &Seen<'_>, leader: &State) -> bool {
     let last = leader.high_watermark.and_then(|end| seen.ledger.committed_at(Offset(end.0.checked_sub(1)?)));
     last.is_some_and(|last| last.epoch == leader.epoch)
+}
+
+/// The end of the log that a majority of the leader's voters has.
+fn copied_end(seen: &Seen<'_>, leader: &Mirror) -> Offset {
+    let log_end = |voter: ReplicaKey| Some(seen.ledger.node(voter.id.0 as usize)?.state?.log_end);
+    reached_by_majorities(leader.majorities(), log_end).unwrap_or_default()
 }
 
 /// Whether the leader and a majority are free of faults, and that majority has sent a message within an election timeout.

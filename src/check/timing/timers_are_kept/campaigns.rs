@@ -77,7 +77,8 @@ impl Campaigns {
         None
     }
 
-    /// The leader of this epoch has sent the node an order to campaign, which may arrive without its label.
+    /// The leader of this epoch has sent the node an order to campaign, which may arrive without its label, or before the
+    /// node has that epoch.
     pub fn release(&mut self, epoch: Option<Epoch>) {
         self.released_in = self.released_in.max(epoch);
     }
@@ -177,6 +178,12 @@ impl Campaigns {
     }
 }
 
+/// Whether a message may permit a campaign in its sender's epoch, although its receiver cannot tell that from a label.
+pub(super) fn is_order_of_sender(message: &RaftMessage) -> bool {
+    let is_transfer_without_epoch = message.kind == MessageKind::TransferRequest && message.epoch.is_none();
+    message.kind == MessageKind::TimeoutNow || is_transfer_without_epoch
+}
+
 fn campaigns(role: RoleKind) -> bool {
     matches!(role, RoleKind::Prospective | RoleKind::Candidate)
 }
@@ -243,6 +250,23 @@ mod tests {
         };
         campaigns_at(&mut ordered(), 502).unwrap();
         assert!(ordered().runs_until(1, 527).unwrap_err().message.contains("ordered that"));
+    }
+
+    #[test]
+    fn a_transfer_permits_a_campaign_in_the_epoch_of_its_sender() {
+        let campaigns_in_epoch_3 = |sender_epoch| {
+            let mut stage = library(TimersAreKept::default());
+            stage.is(0, RoleKind::Leader, sender_epoch)?;
+            let transfer = RaftMessage { kind: MessageKind::TransferRequest, ..RaftMessage::default() };
+            stage.sends(0, RaftMessage { peer: 1, ..transfer })?;
+            stage.gets(1, 490, transfer)?;
+            stage.gets(1, 500, RaftMessage { epoch: Some(Epoch(3)), ..appends(0, 3..3) })?;
+            stage.follows(1, 0, 3)?;
+            stage.sends(1, RaftMessage { epoch: Some(Epoch(3)), ..accepts(0, 3) })?;
+            campaigns_at(&mut stage, 501)
+        };
+        campaigns_in_epoch_3(3).unwrap();
+        assert!(campaigns_in_epoch_3(2).unwrap_err().message.contains("1ms after it answered its leader"));
     }
 
     #[test]

@@ -26,9 +26,8 @@ pub(super) struct Document {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Genre {
     Guide,
-    /// A page of reference, or the help of a command.
     Reference,
-    /// A list of keys, findings, changes or figures, which mentions many subjects and explains few.
+    /// A list of keys, findings, changes, figures or a command's options, which mentions many subjects and explains few.
     Catalog,
 }
 

@@ -110,7 +110,7 @@ fn add_commands(parent: &mut clap::Command, path: &str, documents: &mut Vec<Docu
         let heading = command.get_about().map(ToString::to_string).unwrap_or_default();
         let text = Vec::from_iter(paragraphs).join("\n");
         let (context, link_words) = (address.clone(), String::new());
-        documents.push(Document { address, heading, context, text, link_words, genre: Genre::Reference });
+        documents.push(Document { address, heading, context, text, link_words, genre: Genre::Catalog });
     }
 }
 

@@ -83,7 +83,8 @@ fn stem(word: &str) -> String {
         shorter.find(|stem| stem.len() >= STEM_BYTES_MIN).unwrap_or(word)
     };
     let singular = if word.ends_with("ss") { word } else { without(word, &["s"]) };
-    let mut stem = without(singular, &["ally", "ing", "ion", "ure", "ied", "ie", "ed", "e", "y"]).to_owned();
+    let mut stem =
+        without(singular, &["ally", "istic", "ism", "ing", "ion", "ure", "ied", "ie", "ed", "e", "y"]).to_owned();
     // "Stopped" and "stop" get one stem.
     if matches!(stem.as_bytes(), [.., one, other] if one == other && one.is_ascii_alphabetic()) {
         stem.pop();
@@ -149,6 +150,7 @@ mod tests {
             "process processes",
             "lose lost losing",
             "seed seeds",
+            "determinism deterministic",
             "add added",
         ] {
             let stems = stems(forms);

@@ -31,6 +31,29 @@ func TestInstallKeepsConflictingLog(t *testing.T) {
 	})
 }
 
+// installSnapshot drains the data of a snapshot that it refuses, on the main goroutine and without a deadline.
+func TestOldSnapshotBlocksLeader(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
+		cl.elect(a)
+		request := raft.InstallSnapshotRequest{Term: a.CurrentTerm(), SnapshotVersion: raft.SnapshotVersionMax, Size: 1}
+		request.ProtocolVersion = raft.ProtocolVersionMax
+		cl.isolate(a)
+		cl.elect(b)
+		// The request of the former leader arrives, and its data does not.
+		data, connection := io.Pipe()
+		defer func() { cl.must(connection.Close()) }()
+		go func() {
+			_ = a.transport.InmemTransport.InstallSnapshot(b.id, b.address(), &request, &raft.InstallSnapshotResponse{}, data)
+		}()
+		time.Sleep(time.Second)
+		go b.Apply([]byte("1"), patience)
+
+		if !eventually(func() bool { return len(c.applied()) > 0 || c.leads() }) {
+			cl.Fatalf("b and c reach each other, but for %v b commits nothing, and is still %v", patience, b.State())
+		}
+	})
+}
+
 // appendEntries takes the previous term from the snapshot only if no entry follows it. So a follower that has
 // compacted its log up to its snapshot cannot replace the first entry behind it.
 func TestAppendAtSnapshotRefused(t *testing.T) {

@@ -208,6 +208,8 @@ impl Cluster<'_> {
             }
             Input::Closed { connection } => self.peer_closed(host, connection),
             Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
+            // An application calls its library's shutdown once, however many signals it gets.
+            Input::Shutdown { .. } if node.steps.is_stopping => {}
             Input::Shutdown { .. } if self.foreign_nodes.can_take(host, Fault::Shutdown) => {
                 self.send_to_core(host, "shutdown", Fields::Nothing {});
             }

@@ -95,10 +95,16 @@ impl Cluster<'_> {
     fn prompt_nodes(&self, own: HostId, since: Instant) -> Nodes {
         let is_stopping =
             |node: HostId| matches!(&self.hosts[node].state, State::Foreign(process) if process.steps.is_stopping);
-        let prompt = self
-            .roster
-            .nodes()
-            .filter(|&node| !is_stopping(node) && self.network.is_reliable_since((own, node), since));
+        // An attempt to connect to a machine without power hangs until its timeout, also if that machine has started since.
+        let is_hanging = |node: HostId| {
+            let State::Foreign(process) = &self.hosts[own].state else { return false };
+            let began = process.links.peers.get(&node).and_then(|peer| peer.connecting_since);
+            let round_trip_max = 2 * self.network.prompt_delay();
+            began.is_some_and(|began| self.now.since(began) > round_trip_max)
+        };
+        let prompt = self.roster.nodes().filter(|&node| {
+            !is_stopping(node) && !is_hanging(node) && self.network.is_reliable_since((own, node), since)
+        });
         prompt.fold(0, |all, node| all | 1 << node.0)
     }
 

@@ -49,22 +49,23 @@ impl Cluster<'_> {
             ));
         }
         self.follow_message(host, to, &bytes)?;
+        let now = self.now;
         let (peers, opened) = self.peers_of(host).expect("invariant: only a process has outputs");
         if let Some(peer) = peers.get_mut(&to) {
-            match peer.is_open {
-                true => {
+            match peer.connecting_since {
+                None => {
                     let connection = peer.connection;
                     self.post(host, connection, to, bytes);
                 }
                 // Messages beyond the limit of a connection that cannot be made are lost, as on a network.
-                false if peer.waiting.len() < WAITING_MAX => peer.waiting.push(bytes),
-                false => {}
+                Some(_) if peer.waiting.len() < WAITING_MAX => peer.waiting.push(bytes),
+                Some(_) => {}
             }
             return Ok(());
         }
         let connection = ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + *opened);
         *opened += 1;
-        peers.insert(to, Peer { connection, is_open: false, waiting: vec![bytes] });
+        peers.insert(to, Peer { connection, connecting_since: Some(now), waiting: vec![bytes] });
         self.network.connect(context!(self), host, connection, Acceptor::Host(to));
         Ok(())
     }
@@ -110,7 +111,7 @@ impl Cluster<'_> {
     pub(super) fn peer_opened(&mut self, host: HostId, connection: ConnectionId) {
         let Some((peers, _)) = self.peers_of(host) else { return };
         let Some((&to, peer)) = peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
-        peer.is_open = true;
+        peer.connecting_since = None;
         for bytes in std::mem::take(&mut peer.waiting) {
             // These messages come from many steps, and would together look like a busy loop.
             if !self.is_client_machine(host) {
