@@ -118,7 +118,7 @@ func (t *transport) AppendEntries(
 	if err == nil && response.Success {
 		t.server.noteAnswer(begun, time.Now())
 	}
-	if err == nil && !response.Success && t.server.dropsOldRefusal(begun) {
+	if err == nil && !response.Success && t.server.dropsOldRefusal(begun, response.Term) {
 		return errOldRefusal
 	}
 	return err
@@ -135,6 +135,9 @@ func (t *transport) InstallSnapshot(
 	err := t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
 	if err == nil && response.Success {
 		t.server.noteAnswer(begun, time.Now())
+	}
+	if err == nil && !response.Success && t.server.dropsOldRefusal(begun, response.Term) {
+		return errOldRefusal
 	}
 	return err
 }

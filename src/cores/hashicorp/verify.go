@@ -95,12 +95,12 @@ func (s *server) doubts(begin moment, voters []int, hadStalls bool) bool {
 		(hasVoters || hadStalls) && s.store.cures(verifyWithNewRequests, "confirm a read with a request from before it")
 }
 
-var errOldRefusal = errors.New("the refused heartbeat is of an earlier term")
+var errOldRefusal = errors.New("the refused call is of an earlier term")
 
-// dropsOldRefusal keeps a refused heartbeat of an earlier leadership from failing a VerifyLeader of that leadership.
-func (s *server) dropsOldRefusal(refused call) bool {
-	isOldHeartbeat := refused.end == 0 && refused.term < s.ledTerm && s.shown.Role == kit.Leader
-	return isOldHeartbeat && slices.Contains(s.lostVerifyTerms, refused.term) &&
+// dropsOldRefusal keeps a refused call of an earlier leadership from failing a VerifyLeader of that leadership.
+func (s *server) dropsOldRefusal(refused call, peerTerm uint64) bool {
+	isOld := refused.term < min(s.ledTerm, peerTerm) && s.shown.Role == kit.Leader
+	return isOld && slices.Contains(s.lostVerifyTerms, refused.term) &&
 		s.store.cures(dropOldRefusal, "step down because a VerifyLeader of term %d fails", refused.term)
 }
 
