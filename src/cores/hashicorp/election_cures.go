@@ -26,7 +26,7 @@ func (s *store) candidateOfHalfVote(term uint64) []byte {
 
 // beforeVote runs before the library handles a request for a vote or a pre-vote.
 func (s *server) beforeVote(candidate *raft.RPCHeader, term, lastTerm, lastIndex uint64) {
-	s.forgetLeaderOfTransfer(candidate)
+	s.forgetLeaderOfCandidate(candidate)
 	// Only a log that is ahead can have a promotion that this node has missed.
 	ownTerm := max(s.store.logs[s.store.last].Term, s.store.newestSnapshot().Term)
 	if lastTerm < ownTerm || lastTerm == ownTerm && lastIndex <= s.store.end() {
@@ -58,9 +58,9 @@ func (s *server) stopUsingUpTerms(voter int, term uint64) {
 	}
 }
 
-// forgetLeaderOfTransfer acts at a candidate that still names a leader, because a transfer has made it campaign.
-func (s *server) forgetLeaderOfTransfer(rival *raft.RPCHeader) {
-	if s.raft.State() != raft.Candidate || !s.hasGotTransfer {
+// forgetLeaderOfCandidate acts at a candidate that still names a leader, after a transfer or a snapshot.
+func (s *server) forgetLeaderOfCandidate(rival *raft.RPCHeader) {
+	if s.raft.State() != raft.Candidate || !s.mayKeepLeader {
 		return
 	}
 	if leader := field[raft.ServerID](s.raft, "leaderID"); *leader != "" && *leader != raft.ServerID(rival.ID) &&
@@ -70,7 +70,7 @@ func (s *server) forgetLeaderOfTransfer(rival *raft.RPCHeader) {
 }
 
 func (s *server) beforeTimeoutNow(request *raft.TimeoutNowRequest) {
-	s.hasGotTransfer = true
+	s.mayKeepLeader = true
 	if !slices.Contains(s.voters(), s.node.ID) && s.store.cures(refuseLateTransfer, "campaign, although it is no voter") {
 		// The library answers such a version with an error.
 		request.ProtocolVersion = raft.ProtocolVersionMax + 1

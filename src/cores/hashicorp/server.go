@@ -39,7 +39,7 @@ type server struct {
 	openEntries     int // The appends and barriers of clients.
 
 	unfinishedTransfers int  // They have failed, or not returned.
-	hasGotTransfer      bool // Whether a leader has asked this node to take over.
+	mayKeepLeader       bool // Whether it has got a transfer, or a snapshot as a candidate.
 
 	moment    moment
 	answers   map[int]answer

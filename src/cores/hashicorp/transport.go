@@ -56,6 +56,8 @@ func (s *server) beforeRequest(request any) {
 		s.beforeVote(&request.RPCHeader, request.Term, request.LastLogTerm, request.LastLogIndex)
 	case *raft.RequestPreVoteRequest:
 		s.beforeVote(&request.RPCHeader, request.Term, request.LastLogTerm, request.LastLogIndex)
+	case *raft.InstallSnapshotRequest:
+		s.mayKeepLeader = s.mayKeepLeader || s.raft.State() == raft.Candidate
 	case *raft.TimeoutNowRequest:
 		s.beforeTimeoutNow(request)
 	}
