@@ -28,7 +28,12 @@ func (l *logStore) open() {
 }
 
 func (l *logStore) IsMonotonic() bool {
-	return l.monotonicLog.IsMonotonic() && !l.server.store.keepsLogBehindSnapshot()
+	if !l.monotonicLog.IsMonotonic() {
+		return false
+	}
+	// A log that the library deletes at any other time is another bug, and reaches the judge.
+	isInstalling := l.server.loop.event.isSnapshot
+	return !isInstalling || !l.server.store.keepsLogBehindSnapshot()
 }
 
 func (l *logStore) FirstIndex() (uint64, error) {

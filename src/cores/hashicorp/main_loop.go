@@ -35,6 +35,7 @@ type mainLoop struct {
 // An event has woken the main goroutine.
 type event struct {
 	leaderTerm    uint64 // Of an append or a snapshot.
+	isSnapshot    bool
 	isTimeoutNow  bool
 	mayChangeRole bool // Or the term.
 }
@@ -101,7 +102,7 @@ func (s *server) eventOf(request any) (e event) {
 	case *raft.AppendEntriesRequest:
 		term, e.leaderTerm = request.Term, request.Term
 	case *raft.InstallSnapshotRequest:
-		term, e.leaderTerm = request.Term, request.Term
+		term, e.leaderTerm, e.isSnapshot = request.Term, request.Term, true
 	case *raft.RequestVoteRequest:
 		term = request.Term
 	case *raft.TimeoutNowRequest:
