@@ -12,6 +12,7 @@ use crate::check::core_step::CoreStep;
 use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
+use crate::check::reach::Nodes;
 use crate::check::{Mirror, State};
 use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::view::RoleKind;
@@ -49,7 +50,8 @@ impl OpenReads {
             ObservedEvent::CoreStep(step) => return self.on_step(seen, mirror, step),
             ObservedEvent::ReadArrived => {
                 let State { epoch, log_end, .. } = leader.filter(|leader| has_committed(seen, leader))?;
-                (self.epoch, self.copied_end) = (epoch, copied_end(seen, mirror));
+                let sound_nodes = mirror.core.as_ref().map_or(Nodes::MAX, |process| process.step.sound_nodes);
+                (self.epoch, self.copied_end) = (epoch, copied_end(seen, mirror, sound_nodes));
                 self.reads.push(Read { arrived_at: seen.observation.at, log_end, since: self.running });
             }
             ObservedEvent::ReadAnswered { arrived_at } | ObservedEvent::ReadRefused { arrived_at } => {
@@ -65,7 +67,7 @@ impl OpenReads {
         if self.reads.is_empty() {
             return None;
         }
-        let copied_before = std::mem::replace(&mut self.copied_end, copied_end(seen, mirror));
+        let copied_before = std::mem::replace(&mut self.copied_end, copied_end(seen, mirror, step.sound_nodes));
         if self.copied_end > copied_before {
             let behind_entries = self.reads.iter_mut().filter(|read| read.log_end > copied_before);
             behind_entries.for_each(|read| read.since = step.running);
@@ -87,9 +89,12 @@ fn has_committed(seen: &Seen<'_>, leader: &State) -> bool {
     last.is_some_and(|last| last.epoch == leader.epoch)
 }
 
-/// The end of the log that a majority of the leader's voters has.
-fn copied_end(seen: &Seen<'_>, leader: &Mirror) -> Offset {
-    let log_end = |voter: ReplicaKey| Some(seen.ledger.node(voter.id.0 as usize)?.state?.log_end);
+/// The end of the log that a majority of the leader's voters has, among those without a fault.
+fn copied_end(seen: &Seen<'_>, leader: &Mirror, sound_nodes: Nodes) -> Offset {
+    let log_end = |voter: ReplicaKey| {
+        let state = seen.ledger.node(voter.id.0 as usize)?.state?;
+        (sound_nodes >> voter.id.0 & 1 == 1).then_some(state.log_end)
+    };
     reached_by_majorities(leader.majorities(), log_end).unwrap_or_default()
 }
 
