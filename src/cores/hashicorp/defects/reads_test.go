@@ -4,6 +4,7 @@ package defects
 
 import (
 	"testing"
+	"time"
 	"testing/synctest"
 )
 
@@ -54,6 +55,8 @@ func TestOldVerifyDeposesLeader(t *testing.T) {
 		if a.VerifyLeader().Error() == nil {
 			cl.Fatal("setup: a is cut off, and still confirms that it leads")
 		}
+		// The old heartbeats to c must end first, because an answer of c would complete the call.
+		time.Sleep(patience)
 		cl.heal()
 		cl.elect(a)
 		term := a.CurrentTerm()
