@@ -103,7 +103,7 @@ fn behaviours(trace: &str) -> Vec<Behaviour> {
                 let skips = node.is_leader && resigned_epoch.is_some_and(|epoch| node.epoch > epoch + 1);
                 shown.extend(skips.then_some(Behaviour::HandoverSkipsEpochs));
             }
-            ["→", _, "Vote", epoch, "granted"] if number(epoch) < node.epoch => {
+            ["→", _, "Vote", epoch, "granted", ..] if number(epoch) < node.epoch => {
                 shown.push(Behaviour::VoteLeavesAfterItsEpoch)
             }
             ["note:", "high", "watermark", end] if number(end) > committed => {
