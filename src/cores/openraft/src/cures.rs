@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kit::files::{self, Target};
-use kit::{NodeId, Start, cures};
+use kit::{Failure, NodeId, Start, cures};
 use openraft::async_runtime::WatchReceiver;
 use openraft::{Instant, RaftMetrics};
 
@@ -93,8 +93,8 @@ pub fn skips_transfer(raft: &Raft) -> bool {
 
 /// Calls the future voters as learners, if the leader would lose its lease only because they have never answered it.
 ///
-/// Returns whether it has done so. It waits for their answers no longer than the lease lasts.
-pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Duration) -> bool {
+/// Returns whether it has done so. It fails if they do not answer while the lease lasts.
+pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Duration) -> Result<bool, Failure> {
     let (leader, metrics) = (*raft.node_id(), raft.metrics().borrow_watched().clone());
     // A leader that has left the cluster and returns is unheard too, until another node answers it.
     let silence = |metrics: &RaftMetrics<Types>, voter: NodeId| {
@@ -105,7 +105,7 @@ pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Dura
     let heard = voters.iter().filter(|voter| silence(&metrics, **voter).is_some_and(|it| it < lease)).count();
     let majority = voters.len() / 2 + 1;
     if heard >= majority || heard + unheard.len() < majority {
-        return false;
+        return Ok(false);
     }
     let text = format!("node {leader} would fall silent before it has called its new voters");
     cures::report(HEAR_NEW_VOTERS, "new_voters_silence_leader", text);
@@ -115,8 +115,8 @@ pub async fn hear_new_voters(raft: &Raft, voters: &BTreeSet<NodeId>, lease: Dura
         }
     }
     let have_answered = |metrics: &RaftMetrics<Types>| unheard.iter().all(|voter| silence(metrics, *voter).is_some());
-    let _ = raft.wait(Some(lease)).metrics(have_answered, "answers of the new voters").await;
-    true
+    let answered = raft.wait(Some(lease)).metrics(have_answered, "answers of the new voters").await;
+    answered.map(|_| true).or(Err(Failure::Unknown))
 }
 
 /// Reports a call that reaches a member only because the network looks up its address anew.

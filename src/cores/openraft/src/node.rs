@@ -125,7 +125,7 @@ impl Core for Node {
 
     async fn change_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
         let mut from = self.changeable()?;
-        if self.hears_new_voters && cures::hear_new_voters(&self.raft, &voters, self.election_timeout).await {
+        if self.hears_new_voters && cures::hear_new_voters(&self.raft, &voters, self.election_timeout).await? {
             from = self.changeable().or(Err(Failure::Unknown))?;
         }
         self.change(&from, voters).await

@@ -85,7 +85,8 @@ pub fn hello() -> Hello {
 pub fn extensions() -> Extensions {
     let mut extensions = Extensions::default();
     (extensions.joins, extensions.disk_errors) = (true, true);
-    let habits = ["leases", "calls_time_out", "abandons_calls"].map(|habit| (habit, vec![]));
+    // A planned purge waits for the appends under way, and a follower that needs its entries gets a snapshot meanwhile.
+    let habits = ["leases", "calls_time_out", "abandons_calls", "early_snapshots"].map(|habit| (habit, vec![]));
     extensions.habits = Some(habits.into_iter().chain([("unprompted_campaigns", vec!["stray_calls"])]).collect());
     extensions.limits.insert("entries_per_append", Limit::Setting("payload_entries"));
     // The library's defaults, with pre-votes and a leader that steps down without a majority.
