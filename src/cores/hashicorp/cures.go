@@ -27,6 +27,7 @@ var (
 	dropUnansweredAppend  = newCure("drop_unanswered_append", "timed_out_append_renews_lease")
 	dropUnwrittenVoters   = newCure("drop_unwritten_voters", "failed_write_changes_voters")
 	endFailedPipeline     = newCure("end_failed_pipeline", "failed_pipeline_blocks_replication")
+	endOutdatedVerify     = newCure("end_outdated_verify", "verify_ignores_new_voters")
 	endOldTransfer        = newCure("end_old_transfer", "transfer_never_ends")
 	finishBootstrap       = newCure("finish_bootstrap", "torn_bootstrap_leaves_no_voters")
 	forgetOldLeader       = newCure("forget_old_leader", "candidate_keeps_old_leader")

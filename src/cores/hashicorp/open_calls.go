@@ -16,14 +16,15 @@ import (
 )
 
 type openCalls struct {
-	all  list.List // Of openCall, the oldest first.
+	all  list.List // Of *openCall, the oldest first.
 	idle time.Duration
 }
 
 type openCall struct {
-	name  string
-	begun time.Time
-	idle  time.Duration // At its beginning.
+	name   string
+	begun  time.Time
+	idle   time.Duration // At its beginning.
+	future raft.Future   // nil until the library has taken the call.
 }
 
 // The longest wait is that of a transfer with the long timeouts of reload_timeouts, which is nine election timeouts.
@@ -31,10 +32,18 @@ const idleTimeoutsMax = 10
 
 // mustReturn makes a call, and waits for its future.
 func (s *server) mustReturn(name string, call func() raft.Future) (raft.Future, error) {
-	defer s.calls.all.Remove(s.calls.all.PushBack(openCall{name, time.Now(), s.calls.idle}))
+	open := &openCall{name: name, begun: time.Now(), idle: s.calls.idle}
+	place := s.calls.all.PushBack(open)
+	defer s.calls.all.Remove(place)
 	term := s.ledTerm
 	future := call()
+	open.future = future
 	err := future.Error()
+	if name == "AddVoter" && err == nil {
+		for earlier := place.Prev(); earlier != nil; earlier = earlier.Prev() {
+			s.endOutdatedVerify(earlier.Value.(*openCall))
+		}
+	}
 	if name == "VerifyLeader" && errors.Is(err, raft.ErrLeadershipLost) {
 		s.lostVerifyTerms = append(s.lostVerifyTerms, term)
 	}
@@ -54,7 +63,7 @@ func (s *server) checkOpenCalls(slept time.Duration) {
 		return
 	}
 	// VerifyLeader may wait for a heartbeat in a dead connection.
-	call, limit := oldest.Value.(openCall), idleTimeoutsMax*s.node.ElectionTimeout()+s.node.RequestTimeout()
+	call, limit := oldest.Value.(*openCall), idleTimeoutsMax*s.node.ElectionTimeout()+s.node.RequestTimeout()
 	if waited := s.calls.idle - call.idle; waited > limit {
 		s.node.Crash(fmt.Sprintf("a call of %s does not return, although the node has been idle for %v since",
 			call.name, waited.Round(time.Millisecond)))
@@ -68,8 +77,8 @@ func (s *server) checkCallsAfterShutdown() {
 		return
 	}
 	// A timer may have begun a call at this very moment.
-	for open := s.calls.all.Front(); open != nil && time.Since(open.Value.(openCall).begun) > 0; open = open.Next() {
-		name := open.Value.(openCall).name
+	for open := s.calls.all.Front(); open != nil && time.Since(open.Value.(*openCall).begun) > 0; open = open.Next() {
+		name := open.Value.(*openCall).name
 		if !s.isBuffered(name) || !s.store.cures(abandonBufferedCalls, "wait for ever for %s after Shutdown", name) {
 			s.node.Crash(fmt.Sprintf("a call of %s does not return after Shutdown", name))
 		}

@@ -6,6 +6,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"reflect"
 	"slices"
 	"time"
@@ -102,6 +103,18 @@ func (s *server) dropsOldRefusal(refused call, peerTerm uint64) bool {
 	isOld := refused.term < min(s.ledTerm, peerTerm) && s.shown.Role == kit.Leader
 	return isOld && slices.Contains(s.lostVerifyTerms, refused.term) &&
 		s.store.cures(dropOldRefusal, "step down because a VerifyLeader of term %d fails", refused.term)
+}
+
+// endOutdatedVerify fails a VerifyLeader that is still open when a voter, which was added after it, is committed.
+func (s *server) endOutdatedVerify(open *openCall) {
+	if open.name != "VerifyLeader" || open.future == nil {
+		return
+	}
+	hasResponse := field[bool](open.future, "deferError", "responded")
+	if !*hasResponse && s.store.cures(endOutdatedVerify, "wait for its former voters to confirm a read") {
+		*hasResponse = true
+		*field[chan error](open.future, "deferError", "errCh") <- fmt.Errorf("%w: the voters have changed", kit.ErrRefused)
+	}
 }
 
 // hasQuorum says whether the library has counted as many responses as it wanted.

@@ -4,8 +4,8 @@ package defects
 
 import (
 	"testing"
-	"time"
 	"testing/synctest"
+	"time"
 )
 
 // verifyLeader needs as many confirmations as a majority of the voters has, but takes them from any server.
@@ -64,6 +64,29 @@ func TestOldVerifyDeposesLeader(t *testing.T) {
 
 		if !a.leads() {
 			cl.Fatalf("a steps down in term %d, because b has refused a heartbeat of an earlier term", term)
+		}
+	})
+}
+
+// verifyLeader registers a call only with the followers that the leader has at that moment.
+func TestVerifyIgnoresNewVoters(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
+		cl.elect(a)
+		cl.must(a.RemoveServer(c.id, 0, 0).Error())
+		time.Sleep(time.Second)
+		d := cl.add("d", options{})
+		d.start()
+		cl.isolate(b)
+		synctest.Wait()
+		verification := a.VerifyLeader()
+		synctest.Wait()
+		cl.must(a.AddVoter(d.id, d.address(), 0, 0).Error())
+		a.commit("1")
+
+		returned := make(chan error, 1)
+		go func() { returned <- verification.Error() }()
+		if !eventually(func() bool { return len(returned) > 0 }) {
+			cl.Fatalf("a is %v and commits with d, but its VerifyLeader does not return in %v", a.State(), patience)
 		}
 	})
 }
