@@ -2,6 +2,8 @@
 //!
 //! The rules for the steps that are due read only this form, so each of them holds for Kafka and for every library.
 
+use std::time::Duration;
+
 use crate::check::deliveries::{Content, Entries};
 use crate::ids::{Epoch, Offset};
 use crate::raft::message::{ErrorCode, FetchResponse, Fetched, Request, Response, ResponseBody};
@@ -21,6 +23,8 @@ pub struct RaftMessage {
     pub(crate) end: Option<Offset>,
     /// The epoch of the entry before `from`, or of a candidate's last entry.
     pub(crate) last_epoch: Option<Epoch>,
+    /// How long the leader may hold a Fetch.
+    pub(crate) max_wait: Option<Duration>,
 }
 
 /// The part that a message plays in Raft.
@@ -58,7 +62,8 @@ impl RaftMessage {
                 (MessageKind::Fetch, fetch.epoch, fetch.offset.filter(|_| cannot_diverge))
             }
         };
-        RaftMessage { peer, kind, epoch: Some(epoch), end, ..RaftMessage::default() }
+        let max_wait = if let Request::Fetch(fetch) = request { Some(fetch.max_wait) } else { None };
+        RaftMessage { peer, kind, epoch: Some(epoch), end, max_wait, ..RaftMessage::default() }
     }
 
     /// A response in Kafka's format. One to a Vote does not say whether that was a pre-vote, so it is among the others.

@@ -83,7 +83,7 @@ impl Label {
         };
         let (epoch, last_epoch) = (self.epoch.map(Epoch), self.last_epoch.map(Epoch));
         let (from, end) = (self.from.map(Offset), self.end.map(Offset));
-        RaftMessage { peer: peer.index(), kind, epoch, ok: self.ok, from, end, last_epoch }
+        RaftMessage { peer: peer.index(), kind, epoch, ok: self.ok, from, end, last_epoch, max_wait: None }
     }
 
     /// If its kind is that of a response, such as `append_response` or `HeartbeatResp`: the name of the request.

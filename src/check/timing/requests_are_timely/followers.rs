@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | a library's leader | any message to each voter | an election timeout |
 //! | a library's leader | an append or a snapshot to a member that answers it, and lacks entries | four election timeouts |
-//! | Kafka's leader | the response to a Fetch | a fetch timeout |
+//! | Kafka's leader | the response to a Fetch | a fetch timeout, or soon after the wait that the Fetch allows, if that is longer |
 //! | a library's candidate | a vote request to each voter | a quarter of an election timeout |
 //!
 //! A leader owes nothing while it hands its role over. It may also fall silent when it has lost the majority, so that the others
@@ -38,6 +38,8 @@ pub(super) struct Followers {
 struct Peer {
     /// Since when the node owes it a message.
     waits_since: Option<Duration>,
+    /// The running time that the response to its last Fetch may take, if the leader waits for records as long as it may.
+    fetch_may_take: Duration,
     has_vote_request: bool,
     acknowledged: Offset,
     /// Whether it has accepted an append since it was last unreliable, so that the leader waits for no backoff.
@@ -102,7 +104,7 @@ impl Followers {
             } else if !is_fetched {
                 peer.waits_since.get_or_insert(now);
             }
-            let owed = if is_leader { core.step.leader_timeout } else { core.step.prompt() };
+            let owed = if is_leader { core.step.leader_timeout.max(peer.fetch_may_take) } else { core.step.prompt() };
             if peer.waits_since.take_if(|since| core.ran_since(*since) > owed).is_some() {
                 let (role, epoch) = (core.state.role, core.state.epoch);
                 found = Some(Kind::VoterLeftOut { role, epoch, voter_node: node, owed });
@@ -116,6 +118,7 @@ impl Followers {
         let (leader, step, peer) = (core.state, core.step, of_node(&mut self.peers, message.peer));
         if message.kind == MessageKind::Fetch {
             peer.waits_since = core.other_voters().any(|voter| voter == message.peer).then_some(step.running);
+            peer.fetch_may_take = message.max_wait.unwrap_or_default() + step.prompt();
             return None;
         }
         peer.acknowledged = peer.acknowledged.max(message.acknowledged(leader.epoch).unwrap_or_default());
@@ -147,10 +150,10 @@ const STARVING_TIMEOUTS_MAX: u32 = 4;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::check::fixture::library::{accepts, appends, asks, heartbeat, library};
     use crate::check::timing::requests_are_timely::RequestsAreTimely;
+    use crate::check::{Evidence, Violation};
 
     /// For 500 ms, the leader sends these messages every 50 ms, and node 1 answers with this acknowledgement.
     fn leads(sent: &[RaftMessage], acknowledged: u64) -> Result<(), Violation> {
@@ -179,6 +182,21 @@ mod tests {
             stage.runs_until(0, 250)?;
             stage.runs_until(0, 400)
         });
+    }
+
+    #[test]
+    fn kafkas_leader_answers_within_the_fetch_timeout_or_soon_after_a_longer_wait() {
+        let holds_fetch = |max_wait_millis, held_millis| {
+            let mut stage = library(RequestsAreTimely::default());
+            stage.shows_only(Evidence::VIEW | Evidence::LOG | Evidence::MESSAGES | Evidence::WIRE);
+            let max_wait = Some(Duration::from_millis(max_wait_millis));
+            stage.gets(0, 0, RaftMessage { kind: MessageKind::Fetch, max_wait, ..accepts(1, 3) })?;
+            stage.runs_until(0, held_millis)
+        };
+        holds_fetch(20, 100).unwrap();
+        assert!(holds_fetch(20, 101).unwrap_err().message.contains("to voter 1 for more than 100ms"));
+        holds_fetch(200, 225).unwrap();
+        assert!(holds_fetch(200, 226).unwrap_err().message.contains("to voter 1 for more than 225ms"));
     }
 
     #[test]
