@@ -243,6 +243,7 @@ impl Node {
             last_epoch: log.last_epoch(),
             identity: self.replica.log_identity(),
             vote_epoch: Some(self.replica.view().epoch),
+            snapshot_epoch: None,
             bytes: Bytes::new(),
             plants: self.config.raft.plants,
         })

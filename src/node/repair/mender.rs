@@ -249,6 +249,7 @@ impl Mender {
             last_epoch: hole.last_epoch,
             identity: hole.identity,
             vote_epoch: hole.quorum.as_ref().map(|state| state.epoch),
+            snapshot_epoch: hole.snapshot.map(|id| id.epoch),
             bytes,
             plants: self.plants,
         }

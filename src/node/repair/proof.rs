@@ -3,7 +3,7 @@
 //! A batch with a valid checksum and the offset of the hole is the missing one if any of these holds:
 //! - `leader-epoch-checkpoint` has its epoch for that offset;
 //! - that file is lost, and both logs have the same epoch at a later offset, the *witness*;
-//! - both nodes know that the offset is committed, and this node has been in the batch's epoch or a later one;
+//! - both nodes know that the offset is committed, and this node or its snapshot has reached the batch's epoch;
 //! - the damaged bytes have its checksum or its records, and its epoch fits the batch before.
 //!
 //! A batch is uncommitted if a peer lacks it, and has a later last epoch. The leader of that epoch had every batch that was
@@ -36,6 +36,8 @@ pub(crate) struct Wanted<'a> {
     pub identity: Option<LogIdentity>,
     /// The epoch in the node's quorum-state; `None` if that file is lost.
     pub vote_epoch: Option<Epoch>,
+    /// The epoch of a snapshot that may be ahead of the log and of the quorum-state, because a repair has fetched it.
+    pub snapshot_epoch: Option<Epoch>,
     /// The damaged bytes. They are needed only if the epoch or the id of the log is unknown.
     pub bytes: Bytes,
     pub plants: Plants,
@@ -179,7 +181,8 @@ impl Wanted<'_> {
         let is_witnessed =
             offer.has_witness == Some(true) && self.witness.is_some_and(|it| batch.base_offset() <= it.start);
         // After `storage allow-vote`, the peers may have committed another batch at this offset, in a much later epoch.
-        let is_too_new = self.vote_epoch.is_some_and(|epoch| epoch.max(self.last_epoch) < batch.leader_epoch());
+        let stored_epoch = self.last_epoch.max(self.snapshot_epoch.unwrap_or_default());
+        let is_too_new = self.vote_epoch.is_some_and(|epoch| epoch.max(stored_epoch) < batch.leader_epoch());
         let is_committed = batch.end() <= self.committed.min(offer.committed) && !is_too_new;
         is_witnessed || is_committed || self.resembles(batch)
     }
@@ -255,3 +258,43 @@ impl Reply {
 
 /// The place of the checksum in the header of a batch.
 const CHECKSUM_FIELD: std::ops::Range<usize> = 17..21;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::record::BatchBuilder;
+    use crate::time::Timestamp;
+
+    /// Whether a node of epoch 4 without its epoch checkpoint takes the committed batch at offset 11 with this epoch.
+    fn takes_committed_batch(batch_epoch: u32, snapshot_epoch: u32) -> bool {
+        let (offset, committed) = (Offset(11), Offset(12));
+        let wanted = Wanted {
+            offset,
+            until: Offset(16),
+            bytes_max: 1,
+            epochs: &EpochIndex::default(),
+            previous_epoch: Some(Epoch(3)),
+            witness: Some(EpochStart { epoch: Epoch(2), start: Offset(16) }),
+            committed,
+            last_epoch: Epoch(4),
+            identity: None,
+            vote_epoch: Some(Epoch(4)),
+            snapshot_epoch: Some(Epoch(snapshot_epoch)),
+            bytes: Bytes::new(),
+            plants: Plants::NONE,
+        };
+        let mut builder = BatchBuilder::new(Timestamp(0));
+        builder.push(None, Some(b"value"));
+        let batches = &[builder.build_at(offset, Epoch(batch_epoch))];
+        let offer = Offer { batches, start: offset, committed, last_epoch: Epoch(6), has_witness: Some(false) };
+        !wanted.proven(&offer).is_empty()
+    }
+
+    #[test]
+    fn a_committed_batch_of_a_later_epoch_fills_a_hole_only_if_the_snapshot_has_reached_that_epoch() {
+        assert!(takes_committed_batch(4, 2));
+        assert!(!takes_committed_batch(5, 2));
+        assert!(takes_committed_batch(5, 5));
+        assert!(!takes_committed_batch(6, 5));
+    }
+}
