@@ -135,6 +135,8 @@ pub struct Handover {
     pub epoch: Epoch,
     /// The node, if it must stop after it has resigned.
     pub stops: Option<usize>,
+    /// The time that this node was given to stop, by the fastest clock.
+    pub stop_deadline: Duration,
     /// The time within which another node must lead; the old leader stops within twice that time.
     pub prompt: Duration,
     /// The time in which only the best successor may campaign.

@@ -5,6 +5,7 @@
 //! voters or more, because followers refuse its pre-vote until they know of the resignation. With four voters, the second successor
 //! then wins when its wait is over, unless the leader that resigned has ended its epoch before. It does so after an election timeout.
 //! If the best successor's requests are slower than that wait, the two may also split the votes of the next epoch.
+//! Several elections may outlast the time that the leader was given to stop. It then stops, and the others still owe a leader.
 //!
 //! A voter that knows of the resignation has no such reason. If it refuses all the same and another node wins, that is a violation.
 //! (`votes_are_fair` reports the refusal itself for kraftbed's own node.)
@@ -272,7 +273,8 @@ impl Owed {
         }
         self.handover.stops = None;
         let (took, owed) = (at.since(self.since), self.led_within() + self.handover.prompt);
-        let is_prompt = self.is_led && took <= owed;
+        let is_out_of_time = self.is_contested && took >= self.handover.stop_deadline;
+        let is_prompt = (self.is_led || is_out_of_time) && took <= owed;
         (!is_prompt).then_some(Kind::StopLate { took, owed })
     }
 }
@@ -286,7 +288,7 @@ mod tests {
     /// The leader of epoch 2 is asked to resign, with these limits in milliseconds.
     fn handover(prompt: u64, alone_for: u64) -> Handover {
         let [prompt, alone_for, elected_within] = [prompt, alone_for, 2 * prompt].map(Duration::from_millis);
-        Handover { epoch: Epoch(2), stops: None, prompt, alone_for, elected_within }
+        Handover { epoch: Epoch(2), stops: None, stop_deadline: Duration::ZERO, prompt, alone_for, elected_within }
     }
 
     #[test]
@@ -348,6 +350,27 @@ mod tests {
         contested(2, 30).unwrap();
         assert!(contested(2, 31).unwrap_err().message.contains("after 37ms, the limit is 36ms"));
         assert!(contested(1, 0).unwrap_err().message.contains("node 2 leads epoch 4"));
+    }
+
+    /// Seed 17700594 of `dense_idle_logs`: four voters split their votes twice.
+    #[test]
+    fn only_a_contest_lets_a_leader_stop_at_its_deadline_without_a_successor() {
+        let stopped_after = |hears: usize, waits: usize| {
+            let mut stage = Stage::led(HandoverIsPrompt::default());
+            let handover = Handover { stops: Some(0), stop_deadline: Duration::from_millis(10), ..handover(18, 1) };
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover)).unwrap();
+            let request = end(2, &[1, 2]);
+            (0..2).for_each(|_| stage.ask(0, &request).unwrap());
+            stage.answer(hears, &request, &answer(2, Some(0), ResponseBody::EndQuorumEpoch)).unwrap();
+            stage.is(2, RoleKind::Prospective, 2).unwrap();
+            (0..waits).for_each(|_| stage.ask(0, &request).unwrap());
+            stage.down(0).map(|()| stage)
+        };
+        let mut stage = stopped_after(2, 5).unwrap();
+        assert!(stage.finish(settled()).unwrap_err().message.contains("no node has led since"));
+        assert!(stopped_after(2, 4).is_err(), "before the deadline");
+        assert!(stopped_after(1, 5).is_err(), "without a contest");
+        assert!(stopped_after(2, 50).is_err(), "after the limit");
     }
 
     #[test]

@@ -209,6 +209,7 @@ impl Ending {
         let handover = Handover {
             epoch,
             stops: stop_within.map(|_| leader.index()),
+            stop_deadline: by_any_clock(stop_within.unwrap_or_default(), Clocks::Fast, cluster.plan()),
             prompt: prompt(cluster.plan()) * 2 + told_again_after + cluster.cores().rounding(),
             alone_for: by_any_clock(others_wait, Clocks::Fast, cluster.plan())
                 .saturating_sub(cluster.cores().rounding()),
