@@ -45,7 +45,10 @@ impl Growth {
                 let (core, owed) = (seen.core_node()?, step.election_timeout * SNAPSHOT_TIMEOUTS);
                 // A library may take no snapshot while a change of voters is not committed.
                 let is_changing = core.mirror.voters.queued().last().is_some_and(|last| last.offset >= self.applied);
-                if is_changing || seen.allows(Allowance::EndAfterDiskError) {
+                // hashicorp/raft also waits for a value behind a change that keeps the voters, which the judge does not see.
+                let next_entry = seen.ledger.committed_from(self.applied).next();
+                let awaits_value = next_entry.is_some_and(|mark| mark.crc == 0);
+                if is_changing || awaits_value || seen.allows(Allowance::EndAfterDiskError) {
                     self.due_since = None;
                 }
                 self.due_since.get_or_insert(step.running);
@@ -70,7 +73,9 @@ const SNAPSHOT_TIMEOUTS: u32 = 10;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::BatchMark;
     use crate::check::fixture::library::library;
+    use crate::check::fixture::mark;
     use crate::check::snapshots::disk_is_bounded::DiskIsBounded;
     use crate::log::SnapshotSettings;
 
@@ -86,5 +91,25 @@ mod tests {
         };
         applies_three_values(24).unwrap();
         assert!(applies_three_values(23).unwrap_err().message.ends_with("has been due for 1s"));
+    }
+
+    /// Seed 2336 of `dense_long_tails` with hashicorp/raft: the last committed entry changed an address.
+    #[test]
+    fn a_snapshot_may_wait_behind_an_entry_without_a_value() {
+        let commits_next = |crc| {
+            let mut stage = library(DiskIsBounded::default());
+            let settings =
+                SnapshotSettings { cleanup: Cleanup::Delete, snapshot_bytes: 23, ..SnapshotSettings::default() };
+            stage.judge.ledger_mut().snapshots = Some(settings);
+            for node in 0..3 {
+                stage.node(node).write(&[BatchMark { crc, ..mark(3, 4, 2) }]).sync().high_watermark(4);
+            }
+            stage.leads(0, 2)?;
+            stage.see(0, ObservedEvent::Digest { from: Offset::ZERO, end: Offset(3), machine: 1, replayed: 1 })?;
+            stage.runs_until(0, 10)?;
+            stage.runs_until(0, 1011)
+        };
+        commits_next(0).unwrap();
+        assert!(commits_next(7).unwrap_err().message.ends_with("has been due for 1s"));
     }
 }

@@ -5,7 +5,8 @@
 //! - A voter that hears and sends nothing for eight timeouts of running time has lost its timer. It may wait longer
 //!   once it has campaigned in vain.
 //! - A voter campaigns at once when its leader orders that, unless a snapshot or a change of voters may be under way.
-//! - A candidate leads at once when a majority has granted its votes.
+//! - A candidate leads at once when a majority has granted its votes. They lapse if it asks for pre-votes of a later
+//!   epoch before that is late: its own vote may have waited for its disk until the election had timed out.
 
 use std::time::Duration;
 
@@ -121,6 +122,9 @@ impl Campaigns {
         if message.follows(core.state.epoch) && is_to_leader && core.state.role == RoleKind::Follower {
             let heard = self.leader_heard_at.take().filter(|(epoch, _)| is_answer && *epoch == core.state.epoch);
             self.restart = heard.map(|(epoch, at)| (epoch, at, "answered its leader")).max(self.restart);
+        }
+        if message.kind == MessageKind::PreVoteRequest && message.epoch > Some(core.state.epoch) {
+            self.granted = Default::default();
         }
         if message.kind == MessageKind::VoteResponse {
             let heard_at = self.candidate_heard_at.take();
@@ -275,6 +279,20 @@ mod tests {
         campaigns_at(&mut stage, 600).unwrap();
         stage.gets(1, 610, votes(2, 4, true)).unwrap();
         assert!(stage.runs_until(1, 636).unwrap_err().message.contains("is still a candidate"));
+    }
+
+    /// Seed 1374 of `frequent_slow_sync` with hashicorp/raft.
+    #[test]
+    fn votes_lapse_when_the_next_election_begins() {
+        let asks_for_pre_votes_of = |epoch| {
+            let mut stage = following();
+            campaigns_at(&mut stage, 600)?;
+            stage.gets(1, 610, votes(2, 4, true))?;
+            stage.sends(1, RaftMessage { kind: MessageKind::PreVoteRequest, ..asks(2, epoch, (3, 2)) })?;
+            stage.runs_until(1, 636)
+        };
+        asks_for_pre_votes_of(5).unwrap();
+        assert!(asks_for_pre_votes_of(4).unwrap_err().message.contains("is still a candidate"));
     }
 
     #[test]
