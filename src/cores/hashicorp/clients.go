@@ -122,7 +122,13 @@ func (s *server) firstTransfer() bool {
 // transfers returns whether a transfer of leadership has succeeded.
 func (s *server) transfers(begin func() raft.Future) bool {
 	s.unfinishedTransfers++
-	if _, err := s.mustReturn("LeadershipTransfer", begin); err != nil {
+	_, err := s.mustReturn("LeadershipTransfer", begin)
+	if errors.Is(err, raft.ErrLeadershipTransferInProgress) {
+		// The library returns the error of a transfer just before it allows the next transfer.
+		time.Sleep(time.Millisecond)
+		_, err = s.mustReturn("LeadershipTransfer", begin)
+	}
+	if err != nil {
 		return false
 	}
 	s.unfinishedTransfers--

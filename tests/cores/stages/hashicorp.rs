@@ -64,6 +64,20 @@ fn a_candidate_of_hashicorp_that_cannot_store_its_vote_may_vote_for_another() {
     assert_eq!(code, 0, "{told}");
 }
 
+/// The first transfer may name an observer, and then fails. The second can begin before the library allows it.
+#[test]
+fn a_leader_that_stops_hands_over_after_a_failed_transfer() {
+    let scenario = r#"{
+        "about": "x", "version": 1, "voters": 2, "observers": 3, "duration": "300ms", "faults": { "drawn_settings": true },
+        "settings": { "election_timeout": "100ms" }, "workload": [{ "clients": 1, "kind": "append", "operations": 2 }]
+    }"#;
+    let (folder, core) =
+        (folder("second transfer"), "hashicorp +named_successor +refuse_late_transfer +yield_one_in=2");
+    fs::write(folder.join("x.json"), scenario).expect("a file");
+    let (code, told) = call(&folder, &["sweep", "x.json", "--seeds", "60", "--core", core]);
+    assert_eq!(code, 0, "{told}");
+}
+
 #[test]
 fn a_checkout_fails_if_it_shows_a_finding_far_more_often_than_its_release() {
     let list = lists().into_iter().find(|list| list.name == "regression/hashicorp_lookalikes").expect("the list");
