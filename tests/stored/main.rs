@@ -13,6 +13,11 @@
 //! | `f4dfce89/baseline`, `f4dfce89/run` | `sweep light --seeds 6 --plant acks_when_flushed`, and its first run |
 //! | `f4dfce89/availability` | `sweep leader_killed --seeds 10` |
 //! | `f4dfce89/kept` | `keep standard --seed 2 --plant restarts_as_leader --runs-max 200` |
+//! | `b0662cff/run`, `b0662cff/kept` | `run standard --seed 2 --plant restarts_as_leader`, then `shrink` and `keep --runs-max 200` |
+//! | `b0662cff/why`, `b0662cff/branch` | `why dense_clients --seed 4 --plant resigned_forever`, and its branch that passes |
+//! | `b0662cff/real` | `run leader_killed --real --set duration=8s` |
+//! | `b0662cff/baseline`, `b0662cff/availability` | the two sweeps of `f4dfce89` |
+//! | `b0662cff/bench.json` | the command of `cd8daecb` with `--rounds 3` |
 //!
 //! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
 //! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
@@ -127,39 +132,74 @@ fn results_of_junit_are_a_baseline() {
 }
 
 #[test]
-fn a_result_of_our_node_gives_its_page() {
-    let folder = folder("own-page");
-    call(&folder, "report", &["f4dfce89/run"], "report.html", 0);
-    let page = fs::read_to_string(folder.join("report.html")).expect("a page");
-    assert!(page.contains("values below offset 2 are acknowledged, but the committed log ends at 1"));
+fn a_result_of_our_node_gives_its_page_and_its_exports() {
+    for (result, of_page, of_events) in [
+        ("f4dfce89/run", "values below offset 2 are acknowledged, but the committed log ends at 1", "VIOLATED acked_"),
+        ("b0662cff/run", "node 0 leads epoch 1 again, after a restart", "VIOLATED leaders_are_elected"),
+        ("b0662cff/real", "does not replay exactly", "kill"),
+    ] {
+        assert!(written(result, "report").contains(of_page), "the page of {result} lacks: {of_page}");
+        assert!(written(result, "export --to shiviz").contains(of_events), "the events of {result} lack: {of_events}");
+    }
+}
+
+#[test]
+fn the_history_of_a_result_is_checked() {
+    for (result, size) in [("b0662cff/run", "105 operations"), ("b0662cff/real", "118 operations")] {
+        let told = printed(&folder("history"), "check", &[&format!("{result}/history.jsonl")], 0);
+        assert!(told.contains(size), "{told}");
+    }
+}
+
+#[test]
+fn the_scenarios_of_a_result_are_scenarios() {
+    for file in ["run/scenario.json", "run/smaller.json", "branch/scenario.json", "real/scenario.json"] {
+        Library::built_in().find(&format!("{RESULTS}/b0662cff/{file}")).unwrap_or_else(|error| panic!("{error}"));
+    }
+}
+
+#[test]
+fn a_result_of_why_gives_its_chances_and_differs_from_its_branch() {
+    let conclusion = "Event 1112 at 1.967s raises the chance of this failure from 25% (3 of 12) to 100% (12 of 12).";
+    assert!(written("b0662cff/why", "report").contains(conclusion));
+    let told = printed(&folder("diff"), "diff", &["b0662cff/why", "b0662cff/branch"], 0);
+    assert!(told.contains("fault slow_sync: a sync of n1 takes 380ms"), "{told}");
+}
+
+#[test]
+fn a_sweep_of_our_node_is_merged() {
+    let told = call(&folder("own-sweep"), "merge", &["b0662cff/baseline"], "merged", 1);
+    for words in ["0 passed, 6 failed", "digest 0x0d9633b7a8b8bcc5"] {
+        assert!(told.contains(words), "{told}");
+    }
 }
 
 #[test]
 fn a_sweep_of_our_node_is_a_baseline() {
     let sweep = "sweep light --seeds 6 --plant acks_when_flushed --waive clients_are_answered --baseline";
-    let told = call(&folder("baseline"), sweep, &["f4dfce89/baseline"], "sweep", 0);
-    assert!(told.contains("0 runs with a new failure, 6 with an old one"), "{told}");
+    for release in RELEASES {
+        let told = call(&folder("baseline"), sweep, &[&format!("{release}/baseline")], "sweep", 0);
+        assert!(told.contains("0 runs with a new failure, 6 with an old one"), "{release}: {told}");
+    }
 }
 
 #[test]
 fn sweeps_of_availability_are_compared() {
-    let told = call(&folder("compare"), "compare", &["f4dfce89/availability"; 2], "compare.html", 0);
-    assert!(told.contains("B differs from A by no more than chance"), "{told}");
+    for release in RELEASES {
+        let sweep = format!("{release}/availability");
+        let told = call(&folder("compare"), "compare", &[&sweep, &sweep], "compare.html", 0);
+        assert!(told.contains("B differs from A by no more than chance"), "{release}: {told}");
+    }
 }
 
 #[test]
 fn a_kept_file_fails_with_its_bug_and_passes_without() {
-    let told = call(&folder("kept-bug"), "sweep --plant restarts_as_leader", &["f4dfce89/kept"], "sweep", 1);
-    assert!(told.contains("leaders_are_elected"), "{told}");
-    call(&folder("kept"), "sweep", &["f4dfce89/kept"], "sweep", 0);
-}
-
-/// The file that a command makes from one result.
-#[track_caller]
-fn written(result: &str, command: &str) -> String {
-    let folder = folder(&format!("{result} {command}"));
-    call(&folder, command, &[result], "written", 0);
-    fs::read_to_string(folder.join("written")).expect("the command has written it")
+    for release in RELEASES {
+        let kept = format!("{release}/kept");
+        let told = call(&folder("kept-bug"), "sweep --plant restarts_as_leader", &[&kept], "sweep", 1);
+        assert!(told.contains("leaders_are_elected"), "{release}: {told}");
+        call(&folder("kept"), "sweep", &[&kept], "sweep", 0);
+    }
 }
 
 #[test]
@@ -172,6 +212,23 @@ fn a_result_of_bench_gives_its_page_and_is_compared() {
     assert!(said.contains("the rate has too few rounds to tell: +0 %"), "{said}");
 }
 
+#[test]
+fn a_result_of_bench_with_rounds_gives_its_page_and_is_compared() {
+    let result = "b0662cff/bench.json";
+    let page = written(result, "report");
+    assert!(page.contains("floor p99") && page.contains("<td>64 in flight</td>"), "{page}");
+    let said = call(&folder("bench-rounds"), "compare", &[result, result], "compare.html", 0);
+    assert!(said.contains("+0 %") && !said.contains("too few rounds"), "{said}");
+}
+
+/// The file that a command makes from one result.
+#[track_caller]
+fn written(result: &str, command: &str) -> String {
+    let folder = folder(&format!("{result} {command}"));
+    call(&folder, command, &[result], "written", 0);
+    fs::read_to_string(folder.join("written")).expect("the command has written it")
+}
+
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored").join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -182,13 +239,23 @@ fn folder(name: &str) -> PathBuf {
 /// The output of a command that reads these results, writes `out`, and ends with this code.
 #[track_caller]
 fn call(folder: &Path, command: &str, results: &[&str], out: &str, code: i32) -> String {
+    let (verb, options) = command.split_once(' ').unwrap_or((command, ""));
+    printed(folder, &format!("{verb} -o {out} {options}"), results, code)
+}
+
+/// The output of a command that reads these results, and ends with this code.
+#[track_caller]
+fn printed(folder: &Path, command: &str, results: &[&str], code: i32) -> String {
     let mut program = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-    program.args(command.split(' ')).args(results.iter().map(|result| format!("{RESULTS}/{result}")));
-    let output = program.args(["-o", out]).current_dir(folder).output().expect("the program");
+    program.args(command.split_whitespace()).args(results.iter().map(|result| format!("{RESULTS}/{result}")));
+    let output = program.current_dir(folder).output().expect("the program");
     assert_eq!(output.status.code(), Some(code), "{command} {results:?}: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("UTF-8")
 }
 
 const RESULTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stored");
+
+/// The releases of which a baseline, a sweep of availability and a kept file are stored.
+const RELEASES: [&str; 2] = ["f4dfce89", "b0662cff"];
 
 const KAFKA_RUNS: [&str; 3] = ["71d7556f", "fb8a05ca/kafka/kafka_duplicates/1", "7589956e"];
