@@ -43,6 +43,10 @@ pub mod client {
     pub use crate::client::{Completion, Input, OperationId, Output};
 }
 
+pub mod embedded {
+    pub use crate::embedded::is_edited;
+}
+
 pub mod history {
     pub use crate::history::ClientId;
     pub use crate::history::engine::conflict::{Conflict, until};

@@ -1,5 +1,5 @@
-//! Other builds of the program than that of the tests: three kinds of installation, the release build, and the
-//! build after an edit.
+//! The builds of the program: the one that the README's commands share, three kinds of installation, and the build
+//! after an edit.
 //!
 //! The module `unpackaged` compiles the crate twice more, so it has a stage of `.ci/run` outside the gate.
 
@@ -16,6 +16,8 @@ mod program;
 mod rebuilt;
 #[path = "support/sample.rs"]
 mod sample;
+#[path = "builds/shared.rs"]
+mod shared;
 #[path = "support/tested.rs"]
 mod tested;
 #[path = "builds/unpackaged.rs"]

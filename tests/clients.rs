@@ -68,6 +68,8 @@ mod shell;
 mod snapshots;
 #[path = "clients/stage.rs"]
 mod stage;
+#[path = "support/tested.rs"]
+mod tested;
 #[path = "clients/tools.rs"]
 mod tools;
 #[path = "clients/voters.rs"]

@@ -27,6 +27,10 @@ mod quorum;
 mod repository;
 #[path = "support/shell.rs"]
 mod shell;
+#[path = "support/skipped.rs"]
+mod skipped;
+#[path = "support/tested.rs"]
+mod tested;
 
 #[path = "server/load.rs"]
 mod load;
@@ -161,7 +165,7 @@ fn a_second_process_is_kept_out_of_a_directory_in_use() {
     let port = Quorum::start("locked-port", 1).port(1);
     let overrides =
         [format!("listeners=PLAINTEXT://localhost:{port}"), format!("quorum.bootstrap.servers=localhost:{port}")];
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.arg("serve").arg(quorum.properties(1));
     for pair in &overrides {
         command.args(["--override", pair]);
@@ -287,7 +291,7 @@ fn today_s_form_gives_the_directory_its_id() {
     let quorum = Quorum::prepare("directory-id", 1, Start::default());
     let port = quorum.port(1);
     let serve = |id: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args(["serve", "--config"]).arg(quorum.properties(1)).args(["--replica-directory-id", id]);
         command
     };
@@ -306,9 +310,9 @@ fn today_s_form_gives_the_directory_its_id() {
 fn localhost_is_served_on_both_families() {
     let quorum = Quorum::start("families", 1);
     assert!(TcpStream::connect(("127.0.0.1", quorum.port(1))).is_ok());
-    // Some machines have no ::1.
-    if std::net::TcpListener::bind("[::1]:0").is_ok() {
-        assert!(TcpStream::connect(("::1", quorum.port(1))).is_ok());
+    match std::net::TcpListener::bind("[::1]:0") {
+        Ok(_) => assert!(TcpStream::connect(("::1", quorum.port(1))).is_ok()),
+        Err(error) => skipped::without(format_args!("::1: {error}")),
     }
 }
 
@@ -485,7 +489,7 @@ fn a_contradiction_is_refused_with_both_places() {
     let mut text = std::fs::read_to_string(quorum.properties(1)).expect("just written");
     text.push_str("node.id=7\n");
     std::fs::write(quorum.properties(1), text).expect("the file is ours");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     let output = command.arg("serve").arg(quorum.properties(1)).output().expect("the binary can be run");
     let log = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(1), "{log}");

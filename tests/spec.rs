@@ -7,6 +7,8 @@ mod cases;
 mod check;
 #[path = "spec/client.rs"]
 mod client;
+#[path = "support/corpus.rs"]
+mod corpus;
 #[path = "spec/damage.rs"]
 mod damage;
 #[path = "spec/dump.rs"]
@@ -41,5 +43,7 @@ mod recovery;
 mod scenario;
 #[path = "spec/scripts.rs"]
 mod scripts;
+#[path = "support/skipped.rs"]
+mod skipped;
 #[path = "spec/vintages.rs"]
 mod vintages;

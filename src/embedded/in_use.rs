@@ -24,7 +24,8 @@ pub(crate) fn text(path: &str) -> Option<&'static str> {
 
 /// The text of the page with this path in [`TOPICS`](crate::embedded::TOPICS).
 pub(crate) fn page(path: &str) -> Result<String, String> {
-    if let Some(root) = named_checkout().or_else(own_checkout) {
+    let named = named_checkout().filter(|folder| !folder.as_os_str().is_empty());
+    if let Some(root) = named.or_else(own_checkout) {
         return checkout::read(&root.join(path));
     }
     let (_, text) = EMBEDDED_PAGES.iter().find(|(found, _)| *found == path).expect("invariant: each topic is embedded");
@@ -32,7 +33,7 @@ pub(crate) fn page(path: &str) -> Result<String, String> {
 }
 
 /// Whether the files differ from the files that the program was built with.
-pub(crate) fn is_edited() -> bool {
+pub fn is_edited() -> bool {
     of_checkout().is_some() && !files().eq(EMBEDDED.iter().copied())
 }
 
@@ -59,15 +60,18 @@ fn of_checkout() -> Option<&'static Files> {
 }
 
 fn read_checkout() -> Result<Option<Files>, String> {
-    if let Some(named) = named_checkout() {
-        let expected = |why| format!("{why}; expected a checkout of kraftbed in {CHECKOUT}");
-        return checkout::bundle(&named).map(Some).map_err(expected);
+    match named_checkout() {
+        Some(named) if named.as_os_str().is_empty() => Ok(None),
+        Some(named) => {
+            let expected = |why| format!("{why}; expected a checkout of kraftbed in {CHECKOUT}");
+            checkout::bundle(&named).map(Some).map_err(expected)
+        }
+        None => own_checkout().map(|own| checkout::bundle(&own)).transpose(),
     }
-    own_checkout().map(|own| checkout::bundle(&own)).transpose()
 }
 
 fn named_checkout() -> Option<PathBuf> {
-    std::env::var_os(CHECKOUT).filter(|folder| !folder.is_empty()).map(PathBuf::from)
+    std::env::var_os(CHECKOUT).map(PathBuf::from)
 }
 
 /// A development build can outlive its checkout, or be run by a user who cannot enter the checkout.

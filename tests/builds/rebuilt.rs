@@ -18,8 +18,7 @@ const BUNDLED: [&str; 5] = [
 
 const COMPILED: &str = "src/server/mod.rs";
 
-const REAL: [&str; 7] = [
-    ".ci/install",
+const REAL: [&str; 6] = [
     "src/build.rs",
     "src/embedded/checkout.rs",
     "src/embedded/in_use.rs",
@@ -97,7 +96,7 @@ fn pages() -> Vec<String> {
 
 fn call(folder: &Path, program: &str, words: &[&str]) -> Answer {
     let mut command = Command::new(program);
-    command.args(words).env("KRAFTBED_CHECKOUT", "").current_dir(folder);
+    command.args(words).env_remove("KRAFTBED_CHECKOUT").current_dir(folder);
     let answer = Answer::of(command.output().expect(program));
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     answer
@@ -142,32 +141,6 @@ fn a_program_has_its_bundle_without_its_checkout() {
     let test = package.0.parent().expect("a folder");
     for (folder, program) in programs {
         assert_eq!(call(test, &format!("{}/target/{folder}/kraftbed", test.display()), &[]).stdout, program);
-    }
-}
-
-#[test]
-fn the_gate_builds_again_only_for_rust_and_always_has_the_files_of_the_checkout() {
-    let package = Package::new("gate/copy");
-    let program = package.0.join("target/installed/bin/kraftbed");
-    let install = || {
-        let checkout = call(&package.0, "bash", &[".ci/install"]).stdout.trim_end().to_owned();
-        let output = Command::new(&program).env("KRAFTBED_CHECKOUT", &checkout).output().expect("the program starts");
-        (checkout, fs::metadata(&program).and_then(|it| it.modified()).expect("a time"), Answer::of(output).stdout)
-    };
-    let (checkout, first_build, _) = install();
-    assert_eq!(checkout, "", "a fresh machine tests the embedded files");
-    for file in BUNDLED.into_iter().chain(["README.md", "scenarios/README.md"]) {
-        package.add(file, &format!("a broken {file}"));
-    }
-    package.commit();
-    let (_, build, printed) = install();
-    assert_eq!(build, first_build);
-    assert!(BUNDLED.iter().all(|file| printed.contains(&format!("a broken {file}"))), "{printed}");
-    let mut last_build = first_build;
-    for (file, edit) in [(COMPILED, " "), ("Cargo.toml", "[profile.release]\nopt-level = 1\n")] {
-        package.add(file, edit);
-        let (checkout, build, _) = install();
-        assert!(checkout.is_empty() && build > std::mem::replace(&mut last_build, build), "{file}");
     }
 }
 

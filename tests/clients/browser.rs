@@ -10,6 +10,7 @@ use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
 use crate::folder;
+use crate::tested;
 use crate::tools::Tool;
 
 /// A test and its name.
@@ -42,7 +43,7 @@ pub fn tests() -> Vec<Test> {
 fn walks() -> Result<(), Failed> {
     let desk = desk("browser-walks")?;
     let scenario = Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios/planted/restarts_as_leader.json");
-    let run = Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("run").arg(scenario).current_dir(&desk).output()?;
+    let run = tested::command().arg("run").arg(scenario).current_dir(&desk).output()?;
     if run.status.code() != Some(0) {
         return Err(format!("the plant was to be caught: {}", String::from_utf8_lossy(&run.stdout)).into());
     }
@@ -173,7 +174,7 @@ fn timeline_of_log() -> Result<(), Failed> {
 
 fn timeline_of_run(what: &str, words: &[&str]) -> Result<(), Failed> {
     let desk = desk(&format!("browser-timeline-{what}"))?;
-    let run = Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("run").args(words).current_dir(&desk).output()?;
+    let run = tested::command().arg("run").args(words).current_dir(&desk).output()?;
     let stdout = String::from_utf8(run.stdout)?;
     let page = stdout.lines().find_map(|line| line.strip_prefix("page: ")).ok_or(stdout.clone())?;
     run_driver("timeline.js", what, &desk.join(page), &desk)
@@ -186,7 +187,7 @@ fn plots_of_run() -> Result<(), Failed> {
         "steps": [{ "at": ["5s", "6s"], "when": { "leader": "agreed" }, "do": { "kill": "leader" } }] }"#;
     fs::write(desk.join("kill.json"), scenario)?;
     for words in [&["run", "kill.json"][..], &["report", "sim-results/kill/1"]] {
-        Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(words).current_dir(&desk).output()?;
+        tested::command().args(words).current_dir(&desk).output()?;
     }
     run_driver("plots.js", "run", &desk.join("sim-results/kill/1/report.html"), &desk)
 }
@@ -216,7 +217,7 @@ fn plots_of_history() -> Result<(), Failed> {
 /// The run fails after a minute. Its `why.json` has a decisive event in the first seconds.
 fn plot_of_chances() -> Result<(), Failed> {
     let desk = desk("browser-chances")?;
-    let call = |words: &[&str]| Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(words).current_dir(&desk).output();
+    let call = |words: &[&str]| tested::command().args(words).current_dir(&desk).output();
     call(&["run", concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/planted/pre_vote_required.json")])?;
     let folder = desk.join("sim-results/pre_vote_required/1");
     let verdict: Value = serde_json::from_slice(&fs::read(folder.join("verdict.json"))?)?;
@@ -247,7 +248,7 @@ fn shows_a_cause() -> Result<(), Failed> {
     let desk = desk("browser-cause")?;
     let result = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/fb8a05ca/kafka/kafka_duplicates/1");
     let page = desk.join("report.html");
-    Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("report").arg(result).arg("-o").arg(&page).output()?;
+    tested::command().arg("report").arg(result).arg("-o").arg(&page).output()?;
     drive("cause", &page, &desk)
 }
 
@@ -259,7 +260,7 @@ fn shows_a_partition() -> Result<(), Failed> {
     fs::write(desk.join("busy.json"), scenario)?;
     fs::write(desk.join("core.py"), include_str!("../world/topic_server.py"))?;
     let run = ["run", "busy.json", "--core", "python3 core.py loses traces"];
-    Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(run).current_dir(&desk).output()?;
+    tested::command().args(run).current_dir(&desk).output()?;
     drive("partition", &desk.join("sim-results/busy/1/report.html"), &desk)
 }
 
@@ -271,7 +272,7 @@ fn drive_history(what: &str, history: &str) -> Result<(), Failed> {
 fn open_history(driver: &str, what: &str, history: &str) -> Result<(), Failed> {
     let desk = desk(&format!("browser-{what}"))?;
     fs::write(desk.join("history"), history)?;
-    let made = Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(["report", "history"]).current_dir(&desk).output()?;
+    let made = tested::command().args(["report", "history"]).current_dir(&desk).output()?;
     if !made.status.success() {
         return Err(String::from_utf8_lossy(&made.stderr).into());
     }

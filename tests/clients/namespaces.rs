@@ -22,6 +22,7 @@ use crate::judge::{self, judge};
 use crate::load::Load;
 use crate::lookout::Lookout;
 use crate::quorum::{Quorum, Start};
+use crate::tested;
 
 /// Why there can be no namespaces here, if there can be none.
 pub fn refusal() -> Option<String> {
@@ -102,7 +103,7 @@ pub fn bench_measures_three_machines_as_the_guide_shows() -> Result<(), Failed> 
     }
     quorum.await_leader(0);
     std::fs::create_dir_all(&desk)?;
-    let mut bench = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut bench = tested::command();
     let said = done(bench.arg("bench").args(after("$ kraftbed bench ", "\n")?.split(' ')).current_dir(&desk))?;
     let page = said.lines().find_map(|line| line.strip_prefix("page: ")).ok_or(said.clone())?;
     let page = std::fs::read_to_string(desk.join(page))?;

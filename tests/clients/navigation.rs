@@ -7,6 +7,7 @@ use std::process::Command;
 use libtest_mimic::Failed;
 
 use crate::browser::{Test, desk, run_driver};
+use crate::tested;
 
 /// Each test starts one browser.
 pub fn tests() -> Vec<Test> {
@@ -156,7 +157,7 @@ fn make_page(desk: &Path, name: &str, history: &str) -> Result<(), Failed> {
 }
 
 fn call(desk: &Path, words: &[&str], code: i32) -> Result<(), Failed> {
-    let output = Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(words).current_dir(desk).output()?;
+    let output = tested::command().args(words).current_dir(desk).output()?;
     match output.status.code() == Some(code) {
         true => Ok(()),
         false => Err(format!("{words:?}: {}: {}", output.status, String::from_utf8_lossy(&output.stderr)).into()),

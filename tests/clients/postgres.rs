@@ -21,6 +21,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::folder;
+use crate::tested;
 
 /// PostgreSQL's name of each level, the promise that it keeps, and the weakest promise that it breaks.
 const LEVELS: [(&str, &str, Option<&str>); 4] = [
@@ -37,7 +38,7 @@ pub fn keeps_each_level_and_no_stronger_one() -> Result<(), Failed> {
         for write in ["append", "w"] {
             let file = folder::of_this_run().join(format!("postgres-{}-{write}.json", level.replace(' ', "-")));
             fs::write(&file, record(server.port, level, write)?)?;
-            let mut check = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+            let mut check = tested::command();
             let output = check.args(["check", "--output-format", "json", "--promise", kept]).arg(&file).output()?;
             let answer: Value = serde_json::from_slice(&output.stdout)?;
             let verdict = &answer["histories"][0];

@@ -12,6 +12,7 @@ use libtest_mimic::Failed;
 use crate::client::{TOPIC, run};
 use crate::java::{CONSOLE_CONSUMER, Kafka, expect};
 use crate::quorum::{Quorum, Start};
+use crate::tested;
 use crate::tools::Tool;
 
 /// `kafka-dump-log` prints for our snapshots the lines that our tool prints, apart from their content in words.
@@ -129,7 +130,7 @@ fn files(log_directory: &Path, extension: &str) -> Vec<PathBuf> {
 }
 
 pub fn kraftbed(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(arguments);
     command
 }

@@ -1,7 +1,6 @@
 //! A quorum survives its addresses: wrong ones, new ones, a voter at two of them, and one name for several nodes.
 
 use std::fs;
-use std::io::Write;
 use std::net::TcpListener;
 use std::process::Command;
 use std::thread::sleep;
@@ -14,7 +13,7 @@ use kraftbed::internal::server::ask_quorum;
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::snapshots::await_line;
 use crate::voters::{QUICK, STANDALONE, assert_torture_passes, done, dynamic};
-use crate::{client, numbers, produce, read_all, tail};
+use crate::{client, numbers, produce, read_all, skipped, tail};
 
 /// Writes the properties of a node.
 fn configure(quorum: &Quorum, id: usize, listener: &str, more: &str) {
@@ -161,8 +160,7 @@ fn a_copy_of_a_voter_does_not_make_the_log_grow() {
 fn leader_at_second_address(name: &str) -> Option<(Quorum, String)> {
     if let Err(error) = TcpListener::bind("[::1]:0") {
         assert!(std::env::var_os("CI").is_none(), "{name} needs ::1: {error}");
-        // Not through `eprintln!`, which a test that passes keeps to itself.
-        writeln!(std::io::stderr(), "SKIPPED: {name} needs ::1: {error}").expect("a terminal, or a file");
+        skipped::without(format_args!("::1: {error}"));
         return None;
     }
     let mut quorum = Quorum::prepare(name, 3, Start::default());

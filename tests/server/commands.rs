@@ -11,10 +11,11 @@ use std::time::{Duration, Instant};
 use crate::folder;
 use crate::quorum::{Quorum, free_ports};
 use crate::shell;
+use crate::tested;
 
 /// Runs the program, and what it printed with how it ended.
 pub fn run(arguments: &[&str]) -> (String, String, Option<i32>) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     // In the checkout, results of tests would take the place of the user's.
     command.args(arguments).current_dir(folder::of_this_run());
     let output = command.output().expect("the binary can be run");
@@ -94,7 +95,7 @@ fn a_configuration_may_come_from_a_pipe() {
     let (_, file, data) = stage("piped");
     for action in ["format -t my-cluster", "info"] {
         let line = format!("cat \"$1\" | \"$0\" storage {action} -c /dev/stdin");
-        let program = env!("CARGO_BIN_EXE_kraftbed");
+        let program = tested::program();
         let output = Command::new("sh").args(["-c", &line, program, &file]).output().expect("there is a shell");
         let (out, error) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
         assert!(output.status.success() && out.contains(&data), "{action}: {out}{error}");
@@ -258,7 +259,7 @@ fn a_command_ends_quietly_when_its_output_is_closed() {
         &["run", "--trace", "scenarios/clients/compare_and_set.json"],
     ];
     for command in commands {
-        let program = Command::new(env!("CARGO_BIN_EXE_kraftbed"))
+        let program = tested::command()
             .args(command)
             .current_dir(folder::of_this_run())
             .stdout(Stdio::piped())
@@ -409,7 +410,7 @@ fn start_and_stop(name: &str, flags: &[&str]) -> String {
     // A span of ports below those that the system gives out by itself; taken ones make nodes die, and the next is tried.
     let mut told = String::new();
     for base in (21_000 + 10 * flags.len()..31_000).step_by(1_117) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args(["quorum", "start", "--base-port", &base.to_string(), "--dir"]).arg(&directory).args(flags);
         let mut process = command.stdout(std::process::Stdio::piped()).spawn().expect("the binary can be run");
         let mut lines = std::io::BufRead::lines(std::io::BufReader::new(process.stdout.take().expect("piped")));
@@ -434,7 +435,7 @@ fn start_and_stop(name: &str, flags: &[&str]) -> String {
 fn nodes_end_with_the_command_that_started_them() {
     let directory = folder::of_this_run().join("quorum-killed");
     let _ = std::fs::remove_dir_all(&directory);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(["quorum", "start", "--nodes", "1", "--base-port", &free_ports(1)[0].to_string(), "--dir"]);
     let mut quorum = command.arg(&directory).stdout(Stdio::piped()).spawn().expect("the binary can be run");
     let told = BufReader::new(quorum.stdout.take().expect("piped")).lines().next().expect("a line").expect("text");

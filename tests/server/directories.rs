@@ -1,9 +1,11 @@
 //! Nodes on the directories of earlier releases, and on Kafka's directories with snapshots, also damaged ones.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
+use flate2::read::GzDecoder;
 use kraftbed::ids::Offset;
+use walkdir::WalkDir;
 
 use crate::kafka_logs::UNPROTECTED;
 use crate::quorum::{Quorum, Start};
@@ -16,10 +18,7 @@ use crate::{client, numbers, produce, read_all, read_from, with_arguments};
 fn directories_of_earlier_releases_open_whole_and_stay_whole() {
     for (commit, snapshot) in [("50809fa", None), ("5de6e88", None), ("72ca10b", Some(322))] {
         let mut quorum = Quorum::prepare(commit, 1, with_snapshots(&["kraftbed.machine=monotonic"]));
-        for folder in ["", PARTITION] {
-            let to = quorum.log_directory(1).join(folder);
-            copy(&bytes(&format!("written-by/{commit}/{folder}")), &to, |_| true);
-        }
+        copy_released(commit, &quorum.log_directory(1));
         quorum.launch(1);
         assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..600));
         if let Some(offset) = snapshot {
@@ -35,35 +34,76 @@ fn directories_of_earlier_releases_open_whole_and_stay_whole() {
     }
 }
 
-/// Each quorum has the numbers below 200. The dynamic one grew from node 1, and had other ports.
+/// Each quorum has the numbers below 200, and had other ports. The dynamic one grew from node 1.
 #[test]
-fn quorums_of_the_last_release_go_on_with_their_records() {
-    let quorums = [
-        ("static", 3, None, 0),
-        ("cleaned", 3, Some("kraftbed.log.cleanup=delete"), 77),
-        ("dynamic", 3, None, 0),
-        ("own-bootstrap-server", 1, None, 0),
-    ];
-    for (name, count, property, first) in quorums {
-        let mut quorum = Quorum::prepare(&format!("released-{name}"), count, with_snapshots(property.as_slice()));
-        for id in 1..=count {
-            copy_released(&format!("{name}/node{id}"), &quorum.log_directory(id));
-            if matches!(name, "dynamic" | "own-bootstrap-server") {
-                use_bootstrap_servers(&quorum, id, &quorum.bootstrap());
-            }
-            quorum.launch(id);
-        }
-        produce(&mut client(&quorum, count), &numbers(200..210));
-        let start = if first == 0 { Offset::ZERO } else { Offset(u64::from(first) + 1) };
-        assert_eq!(read_from(&mut client(&quorum, count), start), numbers(first..210), "{name}");
-        assert!((1..=count).all(|id| strays(&quorum, id).is_empty()), "{name}");
-    }
+fn quorums_of_f4dfce89_go_on_with_their_records() {
+    goes_on("f4dfce89/static/node", 3, Voters::Listed, Cleanup::Keep);
+    goes_on("f4dfce89/cleaned/node", 3, Voters::Listed, Cleanup::Delete { start: Offset(78), first_number: 77 });
+    goes_on("f4dfce89/dynamic/node", 3, Voters::InLog, Cleanup::Keep);
+    goes_on("f4dfce89/own-bootstrap-server/node", 1, Voters::InLog, Cleanup::Keep);
 }
 
-/// Copies a log directory that commit f4dfce89 has written.
+/// `quorum start` has run twice in each folder, and kcat has written the numbers below 200. The nodes of `killed` got
+/// SIGKILL after the last write, so their recovery points lag, and their segments end with zeros.
+#[test]
+fn quorums_of_b0662cff_go_on_with_their_records() {
+    goes_on("b0662cff/static/node-", 3, Voters::Listed, Cleanup::Keep);
+    goes_on("b0662cff/killed/node-", 3, Voters::Listed, Cleanup::Keep);
+    goes_on("b0662cff/cleaned/node-", 3, Voters::Listed, Cleanup::Delete { start: Offset(81), first_number: 80 });
+    goes_on("b0662cff/dynamic/node-", 3, Voters::InLog, Cleanup::Keep);
+}
+
+enum Voters {
+    /// In the properties of each node.
+    Listed,
+    InLog,
+}
+
+enum Cleanup {
+    Keep,
+    /// The log begins at `start`, with this number.
+    Delete {
+        start: Offset,
+        first_number: u32,
+    },
+}
+
+/// Starts nodes on the stored directories whose paths are `stem` and the node's id.
+fn goes_on(stem: &str, count: usize, voters: Voters, cleanup: Cleanup) {
+    let (property, start, first_number) = match cleanup {
+        Cleanup::Keep => (None, Offset::ZERO, 0),
+        Cleanup::Delete { start, first_number } => (Some("kraftbed.log.cleanup=delete"), start, first_number),
+    };
+    let mut quorum = Quorum::prepare(&stem.replace('/', "-"), count, with_snapshots(property.as_slice()));
+    for id in 1..=count {
+        copy_released(&format!("{stem}{id}"), &quorum.log_directory(id));
+        if let Voters::InLog = voters {
+            use_bootstrap_servers(&quorum, id, &quorum.bootstrap());
+        }
+        quorum.launch(id);
+    }
+    produce(&mut client(&quorum, count), &numbers(200..210));
+    assert_eq!(read_from(&mut client(&quorum, count), start), numbers(first_number..210), "{stem}");
+    assert!((1..=count).all(|id| strays(&quorum, id).is_empty()), "{stem}");
+}
+
+/// Copies a folder that a release has written. A file that is stored with gzip is unpacked.
 pub fn copy_released(name: &str, to: &Path) {
-    for folder in ["", PARTITION] {
-        copy(&bytes(&format!("written-by/f4dfce89/{name}/{folder}")), &to.join(folder), |_| true);
+    let from = bytes("written-by").join(name);
+    for entry in WalkDir::new(&from) {
+        let stored = entry.expect("a folder of tests/bytes").into_path();
+        let copied = to.join(stored.strip_prefix(&from).expect("found below the folder"));
+        if stored.is_dir() {
+            fs::create_dir_all(copied).expect("target/tmp can be written");
+            continue;
+        }
+        let content = fs::read(&stored).expect("a file of tests/bytes");
+        if stored.extension().is_some_and(|extension| extension == "gz") {
+            let mut unpacked = fs::File::create(copied.with_extension("")).expect("target/tmp can be written");
+            io::copy(&mut GzDecoder::new(&content[..]), &mut unpacked).expect("a file of gzip");
+        } else {
+            fs::write(copied, content).expect("target/tmp can be written");
+        }
     }
 }
 

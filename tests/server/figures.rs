@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Output, Stdio};
+use std::process::{Output, Stdio};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
@@ -16,6 +16,7 @@ use crate::commands::run;
 use crate::folder;
 use crate::quorum::Quorum;
 use crate::snapshots::with_snapshots;
+use crate::tested;
 
 /// A record in the files of a node.
 struct Stored {
@@ -59,7 +60,7 @@ struct Loaded {
 fn load(name: &str, nodes: usize, line: &str) -> Loaded {
     let mut quorum = Quorum::start_as(name, nodes, with_snapshots(&[]));
     let (leader, _) = quorum.await_leader(0);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(line.split_whitespace()).args(["--topic", "__cluster_metadata", "--bootstrap-server"]);
     command.arg(format!("localhost:{}", quorum.port(leader))).current_dir(folder::of_this_run().join(name));
     let started_millis = SystemTime::now().duration_since(UNIX_EPOCH).expect("a clock").as_millis() as i64;

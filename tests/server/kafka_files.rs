@@ -3,7 +3,6 @@
 use std::fs;
 use std::io::Write;
 use std::net::TcpStream;
-use std::process::Command;
 use std::time::Duration;
 
 use kraftbed::ids::Endpoint;
@@ -14,7 +13,7 @@ use kraftbed::prng::Prng;
 
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::voters::{STANDALONE, await_voters, done};
-use crate::{numbers, produce, read_all};
+use crate::{numbers, produce, read_all, tested};
 
 /// `config/kraft/controller.properties` of Kafka 3.9, without comments and what means nothing here.
 const CONTROLLER: &str = "process.roles=controller
@@ -138,7 +137,7 @@ fn a_refused_order_of_directories_leaves_nothing_in_the_way() {
     };
     let file = run(dirs(&format!("{first},{second}"), ""));
     fs::write(&file, dirs(&format!("{second},{first}"), "")).expect("target/tmp can be written");
-    let refused = Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("serve").arg(&file).output().expect("it runs");
+    let refused = tested::command().arg("serve").arg(&file).output().expect("it runs");
     let log = String::from_utf8_lossy(&refused.stderr);
     assert!(log.contains(&format!("there is a log in {first}, but")), "{log}");
     assert_eq!(refused.status.code(), Some(1));

@@ -11,12 +11,13 @@ use crate::folder;
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::repository;
 use crate::shell;
+use crate::tested;
 
 const TOPIC: [&str; 2] = ["--topic", "__cluster_metadata"];
 
 /// The built binary with a command and the topic.
 fn tool(command: &str) -> Command {
-    let mut tool = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut tool = tested::command();
     tool.arg(command).args(TOPIC);
     tool
 }
@@ -163,7 +164,7 @@ fn a_leader_killed_under_load_costs_no_record_and_no_order() {
 
 /// `check` finds nothing wrong with a history.
 fn is_one_log(history: &Path, model: &str) {
-    let mut check = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut check = tested::command();
     check.arg("check").arg(history).args(["--model", model]);
     let output = run(check);
     assert_eq!(output.status.code(), Some(0), "{}{}", text(&output.stdout), text(&output.stderr));
@@ -206,7 +207,7 @@ fn a_producer_that_waits_says_why() {
         ),
         (closed.clone(), "__cluster_metadata", format!("to {closed}: Connection refused (os error 111); trying")),
     ] {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args(["verifiable-producer", "--bootstrap-server", &server, "--topic", topic, "--max-messages", "1"]);
         let mut process = command.stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("the binary can be run");
         let first = BufReader::new(process.stderr.take().expect("a pipe")).lines().next().expect("a line");
@@ -238,7 +239,7 @@ fn a_signal_ends_a_verifiable_producer_with_its_sum() {
 #[test]
 fn arguments_are_refused_as_kafka_refuses_them() {
     let refused = |arguments: &str, code: i32, reason: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         let output = run({
             command.arg("producer-perf-test").args(arguments.split_whitespace());
             command
@@ -271,7 +272,7 @@ fn a_link_named_like_a_script_behaves_as_the_script() {
         ("kafka-verifiable-producer", "produces increasing integers"),
     ] {
         let link = folder.join(name);
-        std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_kraftbed"), &link).expect("a link can be made");
+        std::os::unix::fs::symlink(tested::program(), &link).expect("a link can be made");
         let output = run(Command::new(link));
         assert_eq!(output.status.code(), Some(0), "no arguments show the help");
         assert!(text(&output.stdout).contains(expected), "{}", text(&output.stdout));
@@ -300,7 +301,7 @@ fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
     std::fs::write(&config, shipped.replace("localhost:9092", &quorum.bootstrap())).expect("target/tmp can be written");
     let step = |name: &str, more: &[&str]| {
         let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         let line = line.replace("localhost:9092", &quorum.bootstrap());
         command.arg(name).args(line.split(' ')).args(more).arg("--command-config").arg(&config);
         last_line(&run(command))

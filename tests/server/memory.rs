@@ -53,8 +53,7 @@ fn fetch(bytes_max: i32) -> Vec<u8> {
 
 #[track_caller]
 fn assert_peak_below(quorum: &Quorum, mebibytes: u64) {
-    // Only Linux has this file.
-    let Ok(status) = fs::read_to_string(format!("/proc/{}/status", quorum.said(1, "stdout").trim())) else { return };
+    let status = fs::read_to_string(format!("/proc/{}/status", quorum.said(1, "stdout").trim())).expect("Linux");
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).expect("the node runs");
     let kibibytes: u64 = peak.trim_end_matches("kB").trim().parse().expect("a number");
     assert!(kibibytes >> 10 < mebibytes, "the node took {} MiB, expected less than {mebibytes}", kibibytes >> 10);

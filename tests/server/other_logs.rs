@@ -13,7 +13,7 @@ use crate::voters::{ACCEPT_LOSS, STANDALONE, assert_refused, await_voters, done,
 use crate::votes::copy;
 use crate::{client, numbers, read_all, with_arguments};
 
-/// The other disk is one of the last release, so its `meta.properties` has no id of a log.
+/// The other disk is one of f4dfce89, so its `meta.properties` has no id of a log.
 #[test]
 fn a_disk_of_another_quorum_is_neither_cut_nor_extended() {
     // That log has 200 records.
@@ -21,7 +21,7 @@ fn a_disk_of_another_quorum_is_neither_cut_nor_extended() {
         let mut quorum = Quorum::start_as(&format!("other-disk-{count}"), 3, with_snapshots(&[]));
         fill(&quorum, 3, 0..count);
         lose_disk(&mut quorum, 3);
-        copy_released("another-static/node3", &quorum.log_directory(3));
+        copy_released("f4dfce89/another-static/node3", &quorum.log_directory(3));
         let brought = checksums(&quorum, 3);
         quorum.launch(3);
         await_line(&quorum, 3, "began apart, so one of the two");

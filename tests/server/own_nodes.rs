@@ -4,14 +4,14 @@ use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::net::TcpListener;
 use std::path::PathBuf;
-use std::process::{Child, Command};
+use std::process::Child;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
 use crate::commands::run;
 use crate::quorum::{Quorum, free_ports};
-use crate::{folder, shell};
+use crate::{folder, shell, tested};
 
 const MISSPELT: &str = "--override controller.quorum.fetch.timout.ms=500";
 
@@ -27,7 +27,7 @@ impl Tool {
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).expect("target/tmp can be written");
         let file = |name: &str| File::create(folder.join(name)).expect("target/tmp can be written");
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args(line.split(' ')).current_dir(&folder).stdout(file("out")).stderr(file("error"));
         Tool { process: command.spawn().expect("the binary can be run"), folder }
     }

@@ -4,15 +4,16 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 
 use kraftbed::ids::Endpoint;
 use kraftbed::internal::client::{Config, Delivery};
 use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
 
+use crate::directories::copy_released;
 use crate::quorum::free_ports;
-use crate::{folder, numbers, produce, read_all, shell};
+use crate::{folder, numbers, produce, read_all, shell, tested};
 
 /// A running `quorum start`.
 struct Started {
@@ -44,7 +45,7 @@ fn empty_folder(name: &str) -> PathBuf {
 
 /// Runs the command in a working directory until a node leads. The error is its message.
 fn start(working: &Path, options: &str) -> Result<Started, String> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(["quorum", "start"]).args(options.split_whitespace()).current_dir(working);
     let mut process = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the binary can be run");
     let mut lines = BufReader::new(process.stdout.take().expect("piped")).lines().map(|line| line.expect("text"));
@@ -124,6 +125,18 @@ fn the_folder_of_an_earlier_release_goes_on_in_another_place_and_on_another_port
     assert_eq!(second.bootstrap, [Endpoint::new("localhost", ports[1])]);
     assert_eq!(read_all(&mut second.client()), numbers(0..3));
     assert_eq!((rights(&working.join("new")), working.join("old").exists()), (0o700, false));
+}
+
+/// The folder had another path and other ports. Its nodes take a snapshot every 1,000 bytes.
+#[test]
+fn the_stored_folder_of_b0662cff_goes_on_with_its_records_and_its_options() {
+    let working = empty_folder("quorum-released");
+    copy_released("b0662cff/static", &working.join("kraftbed-quorum"));
+    let started = start(&working, "--base-port 31750").unwrap();
+    produce(&mut started.client(), &numbers(200..210));
+    assert_eq!((started.bootstrap.len(), read_all(&mut started.client())), (3, numbers(0..210)));
+    let properties = fs::read_to_string(working.join("kraftbed-quorum/node-3.properties")).unwrap();
+    assert!(properties.contains("metadata.log.max.record.bytes.between.snapshots=1000"), "{properties}");
 }
 
 #[test]

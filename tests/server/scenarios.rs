@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::commands::run;
 use crate::folder;
 use crate::own_nodes::{Tool, signal};
+use crate::tested;
 
 /// Writes a scenario with short timeouts beside the folders of the tests.
 fn write_scenario(name: &str, keys: &Value) {
@@ -34,7 +35,7 @@ fn play(name: &str, keys: &Value, flags: &str, code: i32) -> (Value, Tool) {
 /// Writes a program that runs these shell commands before it becomes the node. `$data` is the node's data directory.
 fn broken_node(name: &str, commands: &str) -> String {
     let file = folder::of_this_run().join(format!("{name}.sh"));
-    let program = env!("CARGO_BIN_EXE_kraftbed");
+    let program = tested::program();
     let text =
         format!("#!/bin/sh\nkraftbed='{program}' data=${{2%.properties}}\n{commands}\nexec \"$kraftbed\" \"$@\"\n");
     fs::write(&file, text).expect("target/tmp can be written");
@@ -271,7 +272,7 @@ fn no_node_outlives_an_interrupted_or_killed_run_and_the_next_run_removes_its_fi
             entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(".real-nodes-")).count()
         };
         assert_eq!(folders(), folders_left);
-        let mut next = std::process::Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut next = tested::command();
         next.args(["run", "../real-endless.json", "--real", "--set", "duration=100ms"]).current_dir(&tool.folder);
         assert!(folders_left == 0 || next.output().expect("the binary can be run").status.success());
         assert_eq!(folders(), 0);
@@ -280,9 +281,11 @@ fn no_node_outlives_an_interrupted_or_killed_run_and_the_next_run_removes_its_fi
 
 #[test]
 fn real_nodes_explain_their_failover_and_show_their_download() {
+    // A stall of the machine above the threshold voids the figures. Above this threshold, it leaves the run undecided.
     let keys = json!({
+        "outage_threshold": "1s",
         "settings": {
-            "fetch_timeout": "600ms", "election_timeout": "300ms", "request_timeout": "600ms",
+            "fetch_timeout": "1500ms", "election_timeout": "300ms", "request_timeout": "600ms",
             "cleanup": "delete", "snapshot_bytes": 2000, "retention_bytes": 2000, "segment_bytes": 2000
         },
         "steps": [
@@ -292,9 +295,8 @@ fn real_nodes_explain_their_failover_and_show_their_download() {
         ]
     });
     let (run, _) = play("real-explained", &keys, "", 0);
-    // A stall of the machine leaves a run without figures.
-    let Some(measured) = run.get("availability") else { return };
-    let outages = measured["outages"].as_array().expect("outages");
+    let measured = &run["availability"];
+    let outages = measured["outages"].as_array().unwrap_or_else(|| panic!("no outages: {run}"));
     let is_failover = |outage: &&Value| outage["parts"].to_string().contains(r#""loss":"down""#);
     let outage = outages.iter().find(is_failover).unwrap_or_else(|| panic!("{measured}"));
     let parts = outage["parts"].as_array().expect("parts");

@@ -4,10 +4,9 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
-use std::process::Command;
 
 use crate::quorum::{Quorum, Start};
-use crate::{client, folder, numbers, produce, read_all, with_arguments};
+use crate::{client, folder, numbers, produce, read_all, tested, with_arguments};
 
 /// The working directory of a test's commands.
 struct Place(PathBuf);
@@ -40,7 +39,7 @@ impl Place {
 
     /// Runs the program with the words of `line`.
     fn run(&self, line: &str) -> Ran {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args(line.split(' ')).current_dir(&self.0).envs(VARIABLES).env_remove("KB_UNSET");
         let output = command.output().expect("the binary can be run");
         let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("output is text");

@@ -9,7 +9,7 @@ use kraftbed::internal::record::Batches;
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::snapshots::{await_line, strays};
 use crate::voters::{ACCEPT_LOSS, done};
-use crate::{client, get, metric, numbers, produce, read_all, with_arguments};
+use crate::{client, get, metric, numbers, produce, read_all, tested, with_arguments};
 
 /// The command that a node's log names, as a shell takes it.
 fn way_out(quorum: &Quorum, id: usize) -> String {
@@ -28,7 +28,7 @@ fn shell(command: &str) -> Output {
 fn describe(quorum: &Quorum, properties: &str) -> Output {
     let file = quorum.log_directory(1).with_extension("client");
     fs::write(&file, properties).expect("target/tmp can be written");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(["quorum", "--bootstrap-server", &quorum.bootstrap(), "--command-config"]).arg(file);
     command.args(["describe", "--status"]).output().expect("the binary can be run")
 }
@@ -62,7 +62,7 @@ fn wipe(quorum: &Quorum, id: usize) {
 
 /// Writes 5,000 batches with one record each.
 fn write_batches(quorum: &Quorum) {
-    let mut load = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut load = tested::command();
     load.args(["producer-perf-test", "--topic", "__cluster_metadata", "--num-records", "5000", "--record-size", "9"]);
     load.args(["--throughput", "-1", "--bootstrap-server", &quorum.bootstrap()]);
     load.args(["--command-property", "batch.size=1", "linger.ms=0"]);
@@ -250,7 +250,7 @@ fn a_node_that_lacks_an_old_file_of_its_log_fetches_that_file() {
 fn the_directory_of_another_node_is_not_allowed_to_vote() {
     let quorum = Quorum::prepare("not-mine", 3, Start::default());
     let storage = |arguments: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.arg("storage").args(arguments).arg("--config").arg(quorum.properties(1));
         command.output().expect("the binary can be run")
     };
@@ -266,7 +266,7 @@ fn the_directory_of_another_node_is_not_allowed_to_vote() {
 fn a_node_that_is_allowed_to_vote_forgets_a_leader_that_is_gone() {
     let quorum = Quorum::prepare("forgets-leader", 3, Start::default());
     let storage = |arguments: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.arg("storage").args(arguments).arg("--config").arg(quorum.properties(1));
         command.output().expect("the binary can be run").status.success()
     };

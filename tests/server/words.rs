@@ -2,14 +2,14 @@
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use crate::quorum::free_ports;
-use crate::{folder, repository, shell};
+use crate::{folder, repository, shell, tested};
 
 /// Runs a quorum of one node in this folder until it leads. Returns the output, and the node's `cluster.id`.
 fn start(directory: &Path, more: &[&str]) -> (String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let mut command = tested::command();
     command.args(["quorum", "start", "--nodes", "1", "--base-port", &free_ports(1)[0].to_string()]).args(more);
     let mut process = command.arg("--dir").arg(directory).stdout(Stdio::piped()).spawn().expect("it can be run");
     let lines = BufReader::new(process.stdout.take().expect("piped")).lines().map(|line| line.expect("text"));
@@ -53,7 +53,7 @@ fn the_readme_shows_what_a_quorum_prints_at_its_start() {
 fn the_tables_of_bench_fit_100_columns() {
     let mut told = String::new();
     for base in (32_110..32_700).step_by(97) {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = tested::command();
         command.args("bench --nodes 1 --record-bytes 1024 --in-flight 1000/10 --time 100ms --base-port".split(' '));
         let output = command.arg(base.to_string()).current_dir(folder::of_this_run()).output().expect("it can be run");
         told = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();

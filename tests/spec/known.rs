@@ -2,8 +2,9 @@
 #![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use std::fs;
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+
+use crate::corpus::{self, Corpus};
 
 pub struct Known {
     pub path: PathBuf,
@@ -27,16 +28,12 @@ pub fn own() -> Vec<Known> {
 /// The histories in the folder that `KRAFTBED_CORPUS` names, or else in the one beside the repository, if that exists.
 ///
 /// Its `README.md` needs a table of six columns: the file first, the verdict fifth, and the number of operations last.
+/// Its folder `jepsen-workloads` has histories of other promises, with `valid` or `invalid` in the name of each file.
 pub fn collection() -> Vec<Known> {
-    let beside = Path::new(ROOT).join("../shared/data/histories");
-    let (folder, least) = match std::env::var_os("KRAFTBED_CORPUS") {
-        Some(named) => (PathBuf::from(named), 1),
-        None if beside.exists() => (beside, 180),
-        None => {
-            // Not through `eprintln!`, which a test that passes keeps to itself.
-            writeln!(io::stderr(), "without KRAFTBED_CORPUS, only tests/histories is checked").expect("stderr");
-            return Vec::new();
-        }
+    let (folder, least) = match corpus::with("README.md") {
+        Some(Corpus::Named(folder)) => (folder, 1),
+        Some(Corpus::Beside(folder)) => (folder, 180),
+        None => return Vec::new(),
     };
     let page = folder.join("README.md");
     let table = fs::read_to_string(&page).unwrap_or_else(|error| panic!("{}: {error}", page.display()));

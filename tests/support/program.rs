@@ -4,6 +4,7 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
@@ -73,7 +74,7 @@ impl Desk {
                 command.env_remove(name);
             }
         }
-        command.args(words).current_dir(&self.folder);
+        command.args(words).env("PATH", &*PATH).current_dir(&self.folder);
         command
     }
 
@@ -89,6 +90,19 @@ impl Desk {
         serde_json::from_str(&answer.stdout).expect("one JSON object on stdout")
     }
 }
+
+/// The `PATH` of the program, on which `python3` is the interpreter itself. With pyenv or asdf, that name is a script which
+/// takes longer than the interpreter's start, and the tests start hundreds of cores.
+static PATH: LazyLock<OsString> = LazyLock::new(|| {
+    let asked = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    let interpreter = Answer::of(asked.expect("the tests need python3")).printed;
+    let first = folder::of_this_run().join("python");
+    let _ = std::fs::remove_dir_all(&first);
+    std::fs::create_dir(&first).expect("the build's folder for tests can be written");
+    std::os::unix::fs::symlink(interpreter.trim_end(), first.join("python3")).expect("a link can be made");
+    let others = std::env::var_os("PATH").expect("a PATH");
+    std::env::join_paths([first].into_iter().chain(std::env::split_paths(&others))).expect("a path without a colon")
+});
 
 impl Answer {
     /// From a process that has ended.

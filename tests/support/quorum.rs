@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::{folder, shell};
+use crate::{folder, shell, tested};
 
 /// Some nodes with ids from 1.
 #[derive(Debug)]
@@ -106,7 +106,8 @@ impl Quorum {
         };
         let process = Command::new("sh")
             .args(["-c", &format!("{}\nexec \"$0\" \"$@\"", start.shell)])
-            .arg(env!("CARGO_BIN_EXE_kraftbed"))
+            .envs(tested::variables())
+            .arg(tested::program())
             .arg("serve")
             .arg(self.properties(id))
             .args(&start.arguments)

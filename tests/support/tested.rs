@@ -1,18 +1,27 @@
 //! The program that the tests call.
-#![allow(clippy::disallowed_methods, reason = "the environment chooses the program")]
 
 use std::process::Command;
 use std::sync::LazyLock;
 
-/// The program that cargo has built for the tests. The gate names the installed one in `KRAFTBED_TESTED`, which simulates faster.
+use kraftbed::internal::embedded;
+
+/// The program that cargo has built for the tests.
 pub fn program() -> &'static str {
-    static NAMED: LazyLock<Option<String>> = LazyLock::new(|| std::env::var("KRAFTBED_TESTED").ok());
-    NAMED.as_deref().unwrap_or(env!("CARGO_BIN_EXE_kraftbed"))
+    env!("CARGO_BIN_EXE_kraftbed")
 }
 
-/// A call of the program. It may start the commands that files name, because the tests write those files.
+/// A call of the program.
 pub fn command() -> Command {
     let mut command = Command::new(program());
-    command.env("KRAFTBED_RUN_COMMANDS", "yes");
+    command.envs(variables());
     command
+}
+
+/// The environment of the program. It may start the commands that files name, because the tests write those files.
+///
+/// Comparing the checkout's bundle with the embedded one takes longer than most calls do, so the tests do that once for all.
+pub fn variables() -> [(&'static str, &'static str); 2] {
+    static IS_EDITED: LazyLock<bool> = LazyLock::new(embedded::is_edited);
+    let checkout = if *IS_EDITED { env!("CARGO_MANIFEST_DIR") } else { "" };
+    [("KRAFTBED_RUN_COMMANDS", "yes"), ("KRAFTBED_CHECKOUT", checkout)]
 }

@@ -235,6 +235,9 @@ fn dependencies(manifest: &str) -> impl Iterator<Item = String> {
 
 /// `name::…`, not as a part of a longer name or path.
 fn names_crate(line: &str, name: &str) -> bool {
+    if !line.contains(name) {
+        return false;
+    }
     let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == ':';
     let begins = |at: usize| !line[..at].chars().next_back().is_some_and(is_part);
     line.match_indices(&format!("{name}::")).any(|(at, _)| begins(at))

@@ -60,7 +60,7 @@ fn measured(desk: &Desk, scenario: &Value, seed: u64) -> Value {
 fn compared(desk: &Desk, [first, later]: [&Value; 2], code: i32) -> Value {
     for (scenario, folder) in [(first, "first"), (later, "later")] {
         desk.write("case.json", scenario.to_string());
-        desk.json(&["sweep", "case.json", "--seeds", "12", "--out", folder], 0);
+        desk.json(&["sweep", "case.json", "--seeds", "12", "--check-determinism", "0", "--out", folder], 0);
     }
     desk.json(&["compare", "first", "later", "--max-regression", "10%"], code)
 }

@@ -15,6 +15,8 @@ mod core_log;
 mod core_settings;
 mod core_shutdown;
 mod core_snapshots;
+#[path = "../support/corpus.rs"]
+mod corpus;
 mod crashes;
 mod decisions;
 mod dense;
@@ -24,6 +26,7 @@ mod dialects;
 mod directories;
 mod disks;
 mod embed;
+mod endings;
 mod exports;
 mod faults;
 mod figures;
@@ -82,6 +85,8 @@ mod several_values;
 #[path = "../support/shell.rs"]
 mod shell;
 mod shrink;
+#[path = "../support/skipped.rs"]
+mod skipped;
 mod snapshots;
 mod state_size;
 mod steps;

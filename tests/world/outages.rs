@@ -40,6 +40,7 @@ fn kind(part: &Value) -> &str {
 
 /// The parts of each outage cover it without a gap or an overlap. Returns the parts of the longest outage.
 fn checked_parts(run: &Value) -> &[Value] {
+    assert!(run["availability"]["total_outage_nanoseconds"].is_u64(), "no figures: {run}");
     let outages = list(&run["availability"]["outages"]);
     for outage in outages {
         let mut reached = &outage["from"];
@@ -63,7 +64,9 @@ fn no_failover_over_three_regions_waits_for_its_dead_leader_again_or_splits_the_
     for seed in 1..=20 {
         let run = desk.json(&["run", "stalling_regions", "--seed", &seed.to_string()], 0);
         let is_needless = |part: &&Value| kind(part) == "waiting_again" || part["failure"] == "split_vote";
-        assert_eq!(checked_parts(&run).iter().find(is_needless), None, "{}", run["replay"]);
+        let parts = checked_parts(&run);
+        assert!(!parts.is_empty(), "no failover: {}", run["replay"]);
+        assert_eq!(parts.iter().find(is_needless), None, "{}", run["replay"]);
     }
 }
 

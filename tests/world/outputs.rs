@@ -1,7 +1,8 @@
 //! What runs leave for machines: the index of a sweep, and shards joined into one.
+#![expect(clippy::disallowed_methods, reason = "the tests wait for a sweep's files")]
 
-use std::io::{BufRead, BufReader};
-use std::process::Stdio;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
 use serde_json::Value;
 
@@ -142,18 +143,25 @@ fn a_share_that_is_missing_is_named_and_has_not_passed() {
     assert_eq!(json(&desk, "second/sweep.json")["verdict"], "passed");
 }
 
+/// Starts a sweep of `calm.json`, and waits until it has made a run.
+fn under_way(desk: &Desk, mut sweep: Command) -> Child {
+    sweep.args(ONE_JOB).args(["--keep", "all"]).stdout(Stdio::null()).stderr(Stdio::null());
+    let mut process = sweep.spawn().expect("it starts");
+    while !desk.folder.join("sim-results/calm").exists() {
+        assert_eq!(process.try_wait().expect("the process is ours"), None, "the sweep has ended without a run");
+        std::thread::sleep(Duration::from_millis(10));
+    }
+    process
+}
+
 /// A job that was killed made some of its runs. The others have not passed.
 #[test]
 fn a_share_that_was_interrupted_has_not_passed() {
     let desk = Desk::new("killed");
     desk.write("calm.json", CALM);
-    let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml", "--verbose"];
-    let mut sweep = desk.command(&[&words[..], &ONE_JOB].concat());
-    let mut sweep = sweep.stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
-    let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
-    assert!(progress.next().expect("a line").expect("text").contains("/1000000 runs"));
+    let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml"];
+    let mut sweep = under_way(&desk, desk.command(&words));
     assert!(shell::kill().args(["-TERM", &sweep.id().to_string()]).status().expect("a shell starts").success());
-    progress.for_each(drop);
     assert_eq!(sweep.wait().expect("it ends").code(), Some(143));
     assert!(desk.read("shard.xml").contains("errors=\"1\""), "most runs are missing");
     let joined = desk.call(&["merge", "shard", "-o", "joined", "--junit", "killed.xml"]);
@@ -176,16 +184,14 @@ fn a_killed_job_leaves_no_earlier_result_of_its_share() {
     let desk = Desk::new("killed again");
     desk.write("calm.json", CALM);
     let job = |seeds: &str, number: &str| {
-        let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2", "--verbose"]);
-        job.args(ONE_JOB).env("KRAFTBED_SHARD", number).stdout(Stdio::null()).stderr(Stdio::piped());
+        let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2"]);
+        job.env("KRAFTBED_SHARD", number).stdout(Stdio::null());
         job
     };
     for number in ["0", "1"] {
         assert!(job("8", number).status().expect("it starts").success());
     }
-    let mut killed = job("1000000", "1").spawn().expect("it starts");
-    let mut progress = BufReader::new(killed.stderr.take().expect("piped")).lines();
-    assert!(progress.next().expect("a line").expect("text").contains("/500000 runs"));
+    let mut killed = under_way(&desk, job("1000000", "1"));
     killed.kill().expect("it runs");
     killed.wait().expect("it ends");
     let joined = desk.call(&["merge", "sim-results/shards/1-of-2"]);

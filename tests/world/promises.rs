@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::corpus::{self, Corpus};
 use crate::program::{Desk, ROOT};
 
 fn folder() -> PathBuf {
@@ -71,9 +72,12 @@ fn a_total_that_all_reads_agree_on_can_be_wrong() {
 /// The folder is no part of the repository. The name of each file has the verdict of its workload's own checker.
 #[test]
 fn public_histories_have_their_known_verdicts() {
-    let Ok(files) = fs::read_dir(Path::new(ROOT).join("../shared/data/histories/jepsen-workloads")) else { return };
+    let Some(Corpus::Named(folder) | Corpus::Beside(folder)) = corpus::with("jepsen-workloads") else { return };
+    let entries = fs::read_dir(folder.join("jepsen-workloads")).expect("a folder of histories");
+    let files = Vec::from_iter(entries.map(|entry| entry.expect("an entry").path()));
+    assert!(files.len() > 1, "{} has no history of a workload", folder.display());
     let desk = Desk::new("promises/public");
-    for path in files.map(|entry| entry.expect("an entry").path()) {
+    for path in files {
         let name = path.file_name().and_then(|name| name.to_str()).expect("a name");
         let (flags, code): (&[&str], _) = match name.split('.').next().expect("a stem") {
             "README" => continue,

@@ -29,12 +29,15 @@ const GUIDES: [&str; 12] = [
     "tests/histories/README.md",
 ];
 
+/// The beginnings of the names of the cores and kits that need a JDK and Maven.
+const IN_JAVA: [&str; 4] = ["kafka:", "kafka-server", "kafka-application", "java-server"];
+
 /// A command on a page.
 #[derive(Default)]
 struct Command {
     /// The command and its output, as the page has them.
     source: String,
-    /// The arguments after `kraftbed`, or `cargo run --release --`.
+    /// The arguments after `kraftbed`, or `cargo run --`.
     words: Vec<String>,
     /// The lines below it. A line `…` stands for lines that are left out.
     output: Vec<String>,
@@ -153,7 +156,7 @@ fn commands(page: &str) -> Vec<Command> {
         for typed in format!("\n{block}").split("\n$ ").skip(1).filter(|_| language == "console") {
             let mut lines = typed.lines().map(str::to_owned);
             let line = lines.next().unwrap_or_default();
-            let called = ["kraftbed ", "cargo run --release -- "].iter().find_map(|program| line.strip_prefix(program));
+            let called = ["kraftbed ", "cargo run -- "].iter().find_map(|program| line.strip_prefix(program));
             if let Some(words) = called {
                 let preparations = std::mem::take(&mut preparations);
                 commands.push(Command {
@@ -211,7 +214,7 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
     for number in 0..commands().len() {
         let mut command = commands().remove(number);
         command.preparations.iter().for_each(|preparation| preparation.make(&desk));
-        let needs_jdk = command.words.iter().any(|word| word.starts_with("kafka:") || word.starts_with("kafka-server"));
+        let needs_jdk = command.words.iter().any(|word| IN_JAVA.iter().any(|name| word.starts_with(name)));
         let can_be_stale = !command.output.is_empty() || command.code() != 0;
         match command.words[0].as_str() {
             // A quorum runs until it is stopped. tests/server/words.rs compares its output.

@@ -1,9 +1,11 @@
 //! `shrink`: a failure becomes a scenario of a few lines, and the same one each time.
 #![expect(clippy::disallowed_methods, reason = "tests read what the program wrote")]
 
+use kraftbed::internal::trace::Trace;
 use serde_json::Value;
 
 use crate::cases;
+use crate::plants::caught;
 use crate::program::Desk;
 
 fn read(desk: &Desk, file: &str) -> Value {
@@ -158,13 +160,10 @@ fn a_smaller_scenario_keeps_all_that_its_own_demands_need() {
 fn the_smaller_scenario_of_each_injected_bug_passes_without_it() {
     let desk = Desk::new("shrink plants");
     let planted = kraftbed::campaign::Library::built_in().planted().expect("the scenarios of the program");
-    let injected = planted.iter().filter(|named| named.scenario.cores().next().is_none());
+    let harmful = planted.iter().filter(|named| named.scenario.expect().violates.is_some());
+    let injected = harmful.filter(|named| named.scenario.cores().next().is_none());
     for (named, events_max) in cases::sample(2, injected.zip(["20000", "100000", "300000"].into_iter().cycle())) {
-        let answer = desk.call(&["sweep", &named.path, "--seeds", "3", "--check-determinism", "0", "--output", "json"]);
-        // Another property may catch the bug first, or three runs may not catch the bug.
-        assert!([0, 1, 3, 5].contains(&answer.code), "{}: {}", named.name, answer.stderr);
-        let sweep: serde_json::Value = serde_json::from_str(&answer.printed).expect("JSON");
-        let Some(seed) = sweep["failures"][0]["seed"].as_u64() else { continue };
+        let seed = caught(named, Trace::Digest).unwrap_or_else(|miss| panic!("{miss}")).outcome.seed;
         assert_needs_its_bug(&desk, &[&named.path, "--seed", &seed.to_string()], events_max);
     }
 }

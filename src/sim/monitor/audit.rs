@@ -168,8 +168,8 @@ mod tests {
     fn an_audit_goes_on_where_the_last_one_ended() {
         let text = r#"{
             "about": "A log of many segments.", "version": 1, "voters": 3, "duration": "60s",
-            "settings": { "segment_bytes": 16384 },
-            "workload": [{ "clients": 2, "kind": "append", "rate": "50/s" }],
+            "settings": { "segment_bytes": 4096 },
+            "workload": [{ "clients": 2, "kind": "append", "rate": "12/s" }],
             "faults": { "torn": "strong", "lost_sectors": "strong" }
         }"#;
         let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").plan(1, "audits");

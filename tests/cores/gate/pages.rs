@@ -1,4 +1,4 @@
-//! The pages show the findings that the program has.
+//! The pages' commands that need a JDK work, and the pages show the findings that the program has.
 
 use std::fs;
 
@@ -30,6 +30,17 @@ fn the_readme_and_the_guide_show_what_their_command_for_a_finding_prints() {
         assert!(wording(&told).contains(&wording(history)), "the story lacks {history}:\n{told}");
     }
     assert_eq!(story.matches(" n1 appends ").count(), 2, "{told}");
+}
+
+#[test]
+fn the_readme_begins_a_project_with_each_kit_in_java() {
+    let (readme, folder) = (repository::read("README.md"), folder("readme-projects"));
+    for kit in ["java-server", "kafka-application"] {
+        let is_for_kit = |text: &&str| text.starts_with("kraftbed core new ") && text.ends_with(kit);
+        let command = readme.split('`').find(is_for_kit).expect(kit);
+        let told = printed(&folder, &command["kraftbed ".len()..], 0);
+        assert!(told.contains("and the kit's Maven artifact"), "{told}");
+    }
 }
 
 /// An application inherits the workarounds of the brokers' release, and its clients can be of any other release.

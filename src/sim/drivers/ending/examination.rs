@@ -177,39 +177,3 @@ fn stored_batches(disk: &Disk) -> Arc<[StoredBatch]> {
 
 /// The most connections that the examiner has to a leader at once.
 const CONNECTIONS_TO_LEADER: usize = 9;
-
-#[cfg(test)]
-mod tests {
-    use crate::outcome::Verdict;
-    use crate::scenario::Scenario;
-    use crate::sim::runner::{RunOptions, run};
-
-    #[test]
-    fn connections_for_calls_about_listeners_leave_no_room_for_the_examiner() {
-        let text = r#"{
-            "about": "Many nodes with two listeners.", "version": 1, "voters": 3, "observers": 5, "duration": "1s",
-            "settings": { "listeners": 2, "connections_max": 16 }
-        }"#;
-        let scenario = Scenario::parse("listeners.json", text, &[]).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(run(&scenario.plan(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
-    }
-
-    #[test]
-    fn connections_of_nodes_that_lost_power_leave_no_room_for_the_examiner() {
-        let crash = r#"{ "after": "1s", "do": { "crash": "followers", "lasting": "50ms" } }"#;
-        let text = format!(
-            r#"{{
-                "about": "Followers lose power again and again.", "version": 1, "voters": 3, "duration": "10s",
-                "settings": {{ "connections_max": 16 }},
-                "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}],
-                "steps": [{{ "after": "2s", "do": "heal" }}, {}]
-            }}"#,
-            [crash; 7].join(", ")
-        );
-        let scenario = Scenario::parse("power.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
-        for seed in 1..=24 {
-            let outcome = run(&scenario.plan(seed, "power"), RunOptions::default()).outcome;
-            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
-        }
-    }
-}

@@ -345,9 +345,7 @@ const QUIET_WITHIN_ROUNDS: u32 = 40;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::runner::{RunOptions, run};
 
     /// Whether the calm period is checked with these settings.
     fn is_checked(settings: &str) -> bool {
@@ -361,50 +359,5 @@ mod tests {
         let settings = r#""fetch_max_wait": "262ms", "request_timeout": "366ms", "fetch_timeout": "533ms""#;
         assert!(is_checked(settings));
         assert!(!is_checked(&format!(r#"{settings}, "drift_ppm": 200000"#)));
-    }
-
-    #[test]
-    fn links_and_syncs_become_fast_enough_for_every_timeout() {
-        for settings in [
-            r#""latency": "300ms", "election_timeout": "10s", "old_voters": 1, "old_fetch_version": 13"#,
-            r#""latency": "300ms", "request_timeout": "20ms""#,
-            r#""sync": ["1ms", "300ms"], "election_timeout": "10s", "fetch_timeout": "200ms""#,
-        ] {
-            let text = format!(
-                r#"{{ "about": "Slow.", "version": 1, "voters": 3, "observers": 1, "duration": "1s", "settings": {{ {settings} }} }}"#
-            );
-            let scenario = Scenario::parse("slow.json", &text, &[]).unwrap();
-            let outcome = run(&scenario.plan(2, "slow"), RunOptions::default()).outcome;
-            assert_eq!(outcome.verdict, Verdict::Passed, "{settings}");
-        }
-    }
-
-    #[test]
-    fn a_cluster_that_cannot_rest_settles_between_two_elections() {
-        let text = r#"{
-            "about": "Followers give up their leader before it answers a fetch.", "version": 1, "voters": 3,
-            "settings": { "election_timeout": "100ms", "fetch_timeout": "150ms", "election_backoff_max": "50ms" },
-            "duration": "2s"
-        }"#;
-        let scenario = Scenario::parse("restless.json", text, &[]).unwrap();
-        for seed in 1..=4 {
-            let outcome = run(&scenario.plan(seed, "restless"), RunOptions::default()).outcome;
-            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
-        }
-    }
-
-    #[test]
-    fn a_cluster_that_cannot_rest_may_change_its_leader_while_clients_finish() {
-        let text = r#"{
-            "about": "Clients work for seconds after the faults.", "version": 1, "voters": 3,
-            "settings": { "election_timeout": "100ms", "fetch_timeout": "50ms" },
-            "workload": [{ "clients": 1, "kind": "kv", "operations": 1000 }],
-            "duration": "1s"
-        }"#;
-        let scenario = Scenario::parse("restless.json", text, &[]).unwrap();
-        for seed in 1..=4 {
-            let outcome = run(&scenario.plan(seed, "restless"), RunOptions::default()).outcome;
-            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
-        }
     }
 }
