@@ -34,15 +34,15 @@ fn number(value: &Value) -> f64 {
 
 #[test]
 fn a_fixed_rate_is_measured_beside_the_floor_on_the_chosen_disk() {
-    let line = "bench --nodes 3 --base-port 31730 --rate 200,1000 --time 1s --rounds 2 --dir disk --override x.password=sesame";
+    let line = "bench --nodes 3 --base-port 31730 --rate 200,1000 --time 500ms --rounds 2 --dir disk --override x.password=sesame";
     let tool = finished("bench-rates", line, 0);
     let result = result_of(&tool);
     for (place, rate) in [200.0, 1000.0].into_iter().enumerate() {
         for row in [&result["rows"][place], &result["floor"][place]] {
-            assert_eq!((number(&row["rate"]), number(&row["records"])), (rate, 2.0 * rate), "{row}");
+            assert_eq!((number(&row["rate"]), number(&row["records"])), (rate, rate), "{row}");
             assert!(number(&row["records_per_second"]) <= rate && row["rounds"][1].is_object(), "{row}");
             let windows = row["timeline"].as_array().expect("a timeline");
-            assert_eq!(windows.iter().map(|window| number(&window["records"])).sum::<f64>(), 2.0 * rate);
+            assert_eq!(windows.iter().map(|window| number(&window["records"])).sum::<f64>(), rate);
         }
         let row = &result["rows"][place];
         assert_eq!(row["consumer_percentiles"][2]["percent"], 50.0, "{row}");

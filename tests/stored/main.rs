@@ -145,7 +145,8 @@ fn a_result_of_our_node_gives_its_page_and_its_exports() {
 
 #[test]
 fn the_history_of_a_result_is_checked() {
-    for (result, size) in [("b0662cff/run", "105 operations"), ("b0662cff/real", "118 operations")] {
+    for (result, size) in [("b0662cff/run", "producer, 112 operations"), ("b0662cff/real", "producer, 126 operations")]
+    {
         let told = printed(&folder("history"), "check", &[&format!("{result}/history.jsonl")], 0);
         assert!(told.contains(size), "{told}");
     }

@@ -44,6 +44,13 @@ fn stopped(scenario: &Value, fault: &str, (at_ms, lasting_ms): (u64, u64)) -> Va
     stopped
 }
 
+/// The same scenario, whose load ends soon after this time.
+fn ending_after(scenario: &Value, end_ms: u64) -> Value {
+    let mut shorter = scenario.clone();
+    shorter["duration"] = json!(milliseconds(end_ms + RECOVERY_MS));
+    shorter
+}
+
 /// The same scenario, in which the nodes are so far apart.
 fn distant(scenario: &Value, one_way_ms: u64) -> Value {
     let mut distant = scenario.clone();
@@ -77,7 +84,8 @@ fn the_longest_outage_is_at_least_the_time_for_which_all_voters_are_stopped() {
     for mut prng in cases(40) {
         let (voters, fault) = (one_of(&mut prng, &[1, 3, 5]), one_of(&mut prng, &["pause", "kill", "crash"]));
         let (at_ms, lasting_ms) = (prng.range(100..8000), prng.range(2000..20_000));
-        let scenario = stopped(&calm(&mut prng, voters), fault, (at_ms, lasting_ms));
+        let scenario = ending_after(&calm(&mut prng, voters), at_ms + lasting_ms);
+        let scenario = stopped(&scenario, fault, (at_ms, lasting_ms));
         let seed = prng.range(1..1000);
         let figures = measured(&desk, &scenario, seed);
         let longest_ms = figures["longest_outage_nanoseconds"].as_u64().unwrap_or_default() / 1_000_000;
@@ -93,6 +101,7 @@ fn a_longer_outage_makes_no_figure_and_no_verdict_better() {
         let (at_ms, short_ms) = (one_of(&mut prng, &[500, 5000]), prng.range(3000..6000));
         // Clients give an operation up after 10 s.
         let long_ms = prng.range(10_500..16_000);
+        let scenario = ending_after(&scenario, at_ms + long_ms);
         let [short, long] = [short_ms, long_ms].map(|lasting_ms| stopped(&scenario, fault, (at_ms, lasting_ms)));
         assert_later_side_is_never_better(&compared(&desk, [&short, &long], 7), &long);
         desk.json(&["compare", "later", "first", "--max-regression", "10%"], 0);
@@ -130,6 +139,9 @@ fn a_run_without_faults_has_no_outage_at_any_distance_that_its_timeouts_allow() 
         assert_eq!(figures["served"]["in_time"], figures["served"]["due"], "{figures}\nseed {seed} of {scenario}");
     }
 }
+
+/// The time for which the load goes on after a stop. Most elections end within it, and some do not.
+const RECOVERY_MS: u64 = 2000;
 
 /// An answer that has left its node before the stop still arrives within this time.
 const LAST_ANSWER_MS: u64 = 3;

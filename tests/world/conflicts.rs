@@ -5,7 +5,7 @@ use kraftbed::time::Instant;
 use serde_json::Value;
 
 use crate::cases;
-use crate::program::{Desk, ROOT};
+use crate::program::{Answer, Desk, ROOT};
 use crate::{golden, seeds};
 
 /// The properties that know nothing but what clients asked and were told.
@@ -35,8 +35,9 @@ fn a_conflict_is_a_few_operations_and_the_same_everywhere() {
     planted.retain(|named| HISTORY_JUDGES.contains(&named.scenario.expect().violates.as_deref().unwrap_or_default()));
     assert!(planted.len() >= 12, "{} plants are caught by what clients were told alone", planted.len());
     let (desk, planted) = (Desk::new("conflicts"), cases::sample(3, planted));
-    for (name, seed) in seeds::all(planted.iter().map(|named| Ok((&named.name, seed_with_conflict(&desk, named)?)))) {
-        let answer = desk.call(&["run", name, "--seed", &seed.to_string(), "--junit", "junit.xml"]);
+    for named in &planted {
+        let name = &named.name;
+        let (seed, answer) = run_with_conflict(&desk, named);
         assert_eq!(answer.code, 0, "{name}: {}", answer.stdout);
         let folder = format!("sim-results/{name}/{seed}");
         let json = |file| serde_json::from_str::<Value>(&desk.read(&format!("{folder}/{file}"))).expect("JSON");
@@ -51,15 +52,14 @@ fn a_conflict_is_a_few_operations_and_the_same_everywhere() {
 }
 
 /// A failure may also contradict only the order of the commits. The history alone then has no conflict.
-fn seed_with_conflict(desk: &Desk, named: &Named) -> Result<u64, String> {
-    seeds::find(
-        &format!("conflict of {}", named.name),
-        named.scenario.expect().within_seeds.expect("a budget"),
-        |seed| {
-            let said = desk.call(&["run", &named.name, "--seed", &seed.to_string()]).stdout;
-            if said.contains("the operations that conflict:") { Ok(seed) } else { Err(said) }
-        },
-    )
+/// A seed with which the report has a conflict, and the answer of that run, which also writes `junit.xml`.
+fn run_with_conflict(desk: &Desk, named: &Named) -> (u64, Answer) {
+    let budget = named.scenario.expect().within_seeds.expect("a budget");
+    let found = seeds::find(&format!("conflict of {}", named.name), budget, |seed| {
+        let answer = desk.call(&["run", &named.name, "--seed", &seed.to_string(), "--junit", "junit.xml"]);
+        if answer.stdout.contains("the operations that conflict:") { Ok((seed, answer)) } else { Err(answer.stdout) }
+    });
+    found.unwrap_or_else(|miss| panic!("{miss}"))
 }
 
 fn is_what_check_says(desk: &Desk, folder: &str, facts: &Value) {

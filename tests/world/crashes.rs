@@ -9,7 +9,10 @@ fn desk_with_toy(name: &str, body: &str) -> Desk {
     let tick = "    def on_tick(self, _):\n";
     let edited = format!("    def store(self):\n        {body}\n\n{tick}        self.store()\n");
     desk.write("toy.py", read("toy.py").replace(tick, &edited));
-    desk.write("conversation.py", read("conversation.py"));
+    // The copy's watchdog waits for one second of CPU time.
+    let (conversation, limit) = (read("conversation.py"), "STEP_SECONDS_MAX = 5");
+    assert!(conversation.contains(limit));
+    desk.write("conversation.py", conversation.replace(limit, "STEP_SECONDS_MAX = 1"));
     desk
 }
 

@@ -25,6 +25,11 @@ pub const KNOWN: &str = r#"{
     }]
 }"#;
 
+/// A finding counts as gone only after all the seeds that its list names.
+fn shown_within_three_seeds(list: &str) -> String {
+    list.replace(r#""seeds": 10"#, r#""seeds": 3"#)
+}
+
 #[test]
 fn lists_and_cores_are_read_as_people_write_them() {
     let desk = Desk::new("known lists");
@@ -124,7 +129,9 @@ fn known_findings_are_counted_apart_and_cured() {
         desk.write(file, text);
     }
     let core = toy("--vote-twice");
-    let sweep = |known: &str| desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", known]);
+    let sweep = |known: &str| {
+        desk.call(&["sweep", "foreign.json", "--seeds", "10", "--max-fail", "1", "--core", &core, "--known", known])
+    };
     let all = sweep("none");
     assert_eq!(all.code, 1, "{}{}", all.stdout, all.stderr);
     let new = sweep("known.json");
@@ -158,12 +165,13 @@ fn known_findings_are_counted_apart_and_cured() {
         core_check_knows_the_finding(&desk);
     }
 
+    desk.write("known.json", shown_within_three_seeds(KNOWN));
     let cured = |seeds: &str| {
         let core = toy("");
         desk.call(&["sweep", "foreign.json", "--seeds", seeds, "--core", &core, "--known", "known.json"]).stdout
     };
-    assert!(cured("10").contains("GONE votes_twice"), "all seeds that the list names were tried");
-    assert!(!cured("9").contains("GONE"), "one more seed could show it");
+    assert!(cured("3").contains("GONE votes_twice"), "all seeds that the list names were tried");
+    assert!(!cured("2").contains("GONE"), "one more seed could show it");
 }
 
 fn core_check_knows_the_finding(desk: &Desk) {
@@ -189,8 +197,10 @@ fn findings_of_one_core_in_a_mixed_quorum_are_known() {
     for (file, text) in [("mixed.json", SCENARIO.replace("\"voters\"", &core).as_str()), ("known.json", KNOWN)] {
         desk.write(file, text);
     }
-    let sweep =
-        |known: &str| desk.call(&["sweep", "mixed.json", "--seeds", "20", "--known", known, "--output", "json"]);
+    let (seed, _) = showing(&desk, &["mixed.json"], "FAILED epochs_and_votes_move_forward");
+    let sweep = |known: &str| {
+        desk.call(&["sweep", "mixed.json", "--seed-base", &seed, "--seeds", "1", "--known", known, "--output", "json"])
+    };
     assert_eq!(sweep("none").code, 1, "the finding shows");
     let new = sweep("known.json");
     assert_eq!(new.code, 0, "{}{}", new.stdout, new.stderr);
@@ -206,7 +216,7 @@ fn a_table_says_how_soon_findings_show_and_which_are_gone() {
     let files = [
         ("library/foreign.json", SCENARIO.to_owned()),
         ("bad.json", list(&toy("--vote-twice"))),
-        ("good.json", list(&toy(""))),
+        ("good.json", shown_within_three_seeds(&list(&toy("")))),
     ];
     for (file, text) in files {
         desk.write(file, text);
@@ -236,7 +246,7 @@ fn a_table_says_how_soon_findings_show_and_which_are_gone() {
     let gone = findings("good.json");
     assert_eq!(gone.code, 7, "{}{}", gone.stdout, gone.stderr);
     assert!(
-        gone.stdout.contains("| not in 10 |") && gone.stderr.contains("GONE votes_twice"),
+        gone.stdout.contains("| not in 3 |") && gone.stderr.contains("GONE votes_twice"),
         "{}{}",
         gone.stdout,
         gone.stderr

@@ -483,8 +483,8 @@ fn steady(line: &str) -> String {
 }
 
 /// The subcommands that have flags of their own.
-const ACTIONS: [&str; 7] =
-    ["start", "describe", "allow-vote", "format", "add-controller", "remove-controller", "upgrade"];
+const ACTIONS: [&str; 8] =
+    ["new", "start", "describe", "allow-vote", "format", "add-controller", "remove-controller", "upgrade"];
 
 /// Lines with one of these parts have times, so their numbers differ from run to run.
 const TIMES: [&str; 3] = [" per CPU-second", " ms; ", " operations in "];

@@ -115,7 +115,7 @@ fn a_sweep_counts_events_and_names_those_that_never_happened() {
 fn shrink_turns_off_the_operation_that_a_failure_does_not_need() {
     let desk = desk("shrink", KILL);
     violates("assertions_hold", run(&desk, "forgets"));
-    desk.call(&["shrink", RESULT, "--run-commands", "yes", "-o", "small.json"]);
+    desk.call(&["shrink", RESULT, "--run-commands", "yes", "--events-max", "50000", "-o", "small.json"]);
     let small = desk.read("small.json");
     assert!(small.contains("weight_idle=0") && !small.contains("weight_add=0"), "{small}");
 }
