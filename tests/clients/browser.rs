@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use kraftbed::internal::report::{Ending, Finding, Operation, Prefix, Report, page};
 use kraftbed::time::Instant;

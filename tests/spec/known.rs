@@ -1,5 +1,4 @@
 //! Files of histories with known verdicts: those of the repository, and a larger collection that is no part of it.
-#![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,5 @@
 //! A test that lacks something outside the repository says so. The end of the gate's output repeats these lines.
+#![allow(clippy::disallowed_methods, reason = "the thread has the name of the test")]
 
 use std::fmt::Display;
 use std::io::{self, Write};
