@@ -240,6 +240,7 @@ fn folder(name: &str) -> PathBuf {
 /// The output of a command that reads these results, writes `out`, and ends with this code.
 #[track_caller]
 fn call(folder: &Path, command: &str, results: &[&str], out: &str, code: i32) -> String {
+    // The last option may take the results as its value.
     let (verb, options) = command.split_once(' ').unwrap_or((command, ""));
     printed(folder, &format!("{verb} -o {out} {options}"), results, code)
 }

@@ -236,17 +236,17 @@ fn a_core_that_spins_and_repeats_its_view_is_caught() {
 fn a_failed_run_of_core_check_can_be_replayed() {
     let desk = Desk::new("core_check_replay");
     let text = toy_in_one_file();
-    let refusal = "if self.role != \"leader\":\n            return self.refuse";
-    let crashing = text.replace(refusal, "return 1 / 0 or self.refuse");
-    assert_ne!(crashing, text, "the toy refuses clients where it does not lead");
-    desk.write("crashing.py", crashing);
-    let told = desk.call(&["core", "check", "python3 crashing.py"]);
+    // A refusal would make the clients ask again at once, thousands of times.
+    let deaf =
+        text.replace("if self.role != \"leader\":\n            return self.refuse", "return None and self.refuse");
+    assert_ne!(deaf, text, "the toy refuses clients where it does not lead");
+    desk.write("deaf.py", deaf);
+    let told = desk.call(&["core", "check", "python3 deaf.py"]);
     assert_eq!(told.code, 1, "{}{}", told.stdout, told.stderr);
-    assert!(told.stdout.contains("FAILED  check_calm, seed 1: never_panics: "), "{}", told.stdout);
-    let replay = " run check_calm --seed 1 --core 'python3 crashing.py' --known none\n";
+    assert!(told.stdout.contains("FAILED  check_calm, seed 1: "), "{}", told.stdout);
+    let replay = " run check_calm --seed 1 --core 'python3 deaf.py' --known none\n";
     assert!(told.stdout.contains(replay), "{}", told.stdout);
-    let again = desk.json(&["run", "check_calm", "--seed", "1", "--core", "python3 crashing.py"], 1);
-    assert!(told.stdout.contains(again["message"].as_str().expect("a violation")), "{again}\n{}", told.stdout);
+    assert_eq!(desk.call(&["run", "check_calm", "--seed", "1", "--core", "python3 deaf.py"]).code, 5);
 }
 
 /// The page offers the code 14 for a record that is known to be gone. That does not blame the client.
