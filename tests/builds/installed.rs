@@ -137,7 +137,10 @@ fn from_the_packaged_crate() {
 #[test]
 fn the_package_has_each_source_and_each_bundled_file_of_the_checkout() {
     let [of_package, _] = Installed::packaged("whole").maker();
-    let [of_checkout, _] = Installed::new("of the tests", tested::program().into()).maker();
+    // An edit of the bundle does not compile the tests' program again, so its embedded files may be old.
+    let mut of_tests = Installed::new("of the tests", tested::program().into());
+    of_tests.checkout = ROOT.into();
+    let [of_checkout, _] = of_tests.maker();
     assert_eq!(of_package, of_checkout, "compare `cargo package --list` with the files of the checkout");
 }
 
